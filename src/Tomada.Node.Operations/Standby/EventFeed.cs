@@ -16,7 +16,8 @@ internal sealed record Segment(FileStream? File, DateTimeOffset Until, HandoverT
 
 /// <summary>
 /// Writes the local events that a standby lacks. Each segment has a random ID, which the standby
-/// returns once it has applied it. An unknown ID gets a full copy. Thread-safe.
+/// returns once it has applied it. After an unknown ID, it sends all files, and each database
+/// resumes at its <see cref="CopiedPlaces"/> or is copied whole. Thread-safe.
 /// </summary>
 internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisposable
 {
@@ -26,21 +27,21 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
         + "machine. To give them up, back up the active node and run 'tomada standby create' on "
         + "the standby with --replace.";
 
+    // The kinds of segments, which are stored as their numbers.
+    public const long FullCopy = 0;
+    public const long Changes = 1;
+    public const long ChangesAndAllFiles = 2;
+
     private readonly Lock _gate = new();
     private readonly ShippedFiles _files = new(dataDirectory, IsShared);
     private readonly List<ChangeLog> _logs = [];
     private Mark? _applied;
     private Mark? _written;
-    private long? _forgotAt;
 
     /// <inheritdoc cref="ShippingLimits.ChangesMax"/>
     public int ChangesMax { get; init; } = ShippingLimits.ChangesMax;
 
     private ChangeLog Main => _logs.Single(each => each.Name == StoreFile.Name);
-
-    /// <summary>Erased drivers must leave the change logs even if no full copy is needed.</summary>
-    private bool MustForget =>
-        _forgotAt is not { } at || wall.GetElapsedTime(at) >= ShippingLimits.GenerationAge;
 
     /// <summary>Returns whether a shipped file is the same on both machines.</summary>
     public static bool IsShared(string path) => path != NodeConfig.FileName
@@ -64,8 +65,10 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
 
                 Acknowledge(request.Cursor);
                 DateTimeOffset at = wall.GetUtcNow();
+                ForgetOld(request, at);
                 Segment segment = (CanContinue(request) ? TryWriteChanges(request, at, stop) : null)
-                    ?? WriteAll(request, at, stop);
+                    ?? TryRestart(request, at, stop)
+                    ?? TryRestart(request with { Places = null }, at, stop)!;
                 return request.Ticket is { } ticket
                     ? segment with { Terms = VotingState.ReadTerms(Main.Connection, ticket) }
                     : segment;
@@ -88,7 +91,7 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
         }
     }
 
-    /// <summary>Closes the databases. The next segment is then a full copy.</summary>
+    /// <summary>Closes the databases, and forgets the cursor.</summary>
     public void Dispose()
     {
         lock (_gate)
@@ -112,10 +115,18 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
         _written = null;
     }
 
+    /// <summary>A handover must not wait for a full copy, or fail on a full disk.</summary>
+    private void ForgetOld(EventsRequest request, DateTimeOffset at)
+    {
+        if (request.Ticket is null)
+        {
+            _logs.ForEach(each => each.ForgetOld(at));
+        }
+    }
+
     private bool CanContinue(EventsRequest request) =>
         _applied is { } applied
         && applied.Cursor == request.Cursor
-        && (request.Ticket is not null || !MustForget)
         && _logs.Select(each => each.Name).SequenceEqual(ShippedTables.In(dataDirectory))
         && !_logs.Exists(each => each.MissesTables);
 
@@ -126,29 +137,37 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
             || request.Ticket is not null
             || _logs.Exists(each => each.HasChanges)
             || VotingState.HashMeta(Main.Connection) != _applied!.Meta;
-        return hasChanges ? TryWrite(request, at, isFull: false, stop) : new Segment(null, at);
+        return hasChanges ? TryWrite(request, at, Changes, stop) : new Segment(null, at);
     }
 
-    private Segment WriteAll(EventsRequest request, DateTimeOffset at, CancellationToken stop)
+    /// <summary>Returns null if a log was trimmed after a database had resumed.</summary>
+    private Segment? TryRestart(EventsRequest request, DateTimeOffset at, CancellationToken stop)
     {
         RequireContained(request);
         Dispose();
-        bool forgets = MustForget;
-        foreach (string name in ShippedTables.In(dataDirectory))
+        string[] names = [.. ShippedTables.In(dataDirectory)];
+
+        // Only a full copy removes a database. A standby that has changed its own data has left
+        // only its place in node.db.
+        Dictionary<string, string?> places = request.Places ?? [];
+        bool mayResume = places.GetValueOrDefault(StoreFile.Name) is not null
+            && !places.Keys.Except(names).Any();
+        foreach (string name in names)
         {
             _logs.Add(new ChangeLog(dataDirectory, name) { IsForStandby = true });
-            _logs[^1].Restart(ChangesMax, at, forgets);
+            _logs[^1].Restart(ChangesMax, at, mayResume ? places.GetValueOrDefault(name) : null);
         }
 
-        _forgotAt = forgets ? wall.GetTimestamp() : _forgotAt;
+        ForgetOld(request, at);
         _files.Restart();
         _files.Scan();
-        return TryWrite(request, at, isFull: true, stop)!;
+        long kind = _logs.TrueForAll(each => each.IsFull) ? FullCopy : ChangesAndAllFiles;
+        return TryWrite(request, at, kind, stop);
     }
 
     /// <summary>Returns null if changes were trimmed before the standby received them.</summary>
     private Segment? TryWrite(
-        EventsRequest request, DateTimeOffset at, bool isFull, CancellationToken stop)
+        EventsRequest request, DateTimeOffset at, long kind, CancellationToken stop)
     {
         Mark mark = new(
             RandomNumberGenerator.GetHexString(32), VotingState.HashMeta(Main.Connection));
@@ -158,8 +177,8 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
         {
             EventKey.Load(dataDirectory).Write(
                 spool,
-                new SegmentHeader(mark.Cursor, isFull ? 0 : 1, at, "", 0),
-                segment => isWhole = Write(segment, request, isFull, mark),
+                new SegmentHeader(mark.Cursor, kind, at, "", 0),
+                segment => isWhole = Write(segment, request, mark),
                 () =>
                 {
                     stop.ThrowIfCancellationRequested();
@@ -188,12 +207,20 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
         return new Segment(spool, at);
     }
 
-    private bool Write(SegmentWriter segment, EventsRequest request, bool isFull, Mark mark)
+    private bool Write(SegmentWriter segment, EventsRequest request, Mark mark)
     {
         _files.Write(segment);
-        if (!_logs.TrueForAll(each => each.Write(segment, isFull)))
+        foreach (ChangeLog log in _logs)
         {
-            return false;
+            if (!log.Write(segment))
+            {
+                return false;
+            }
+
+            if (log.IsFull || log.Written != log.Shipped)
+            {
+                CopiedPlaces.Write(segment, log);
+            }
         }
 
         if (mark.Meta != _applied?.Meta || request.Ticket is not null)

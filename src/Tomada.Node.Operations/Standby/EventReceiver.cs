@@ -31,23 +31,35 @@ internal sealed class EventReceiver : EventApplier
     /// <param name="directory">The standby's data directory.</param>
     /// <param name="node">Its node.db, inside a write.</param>
     /// <param name="foreign">The folders that other programs use, which are left alone.</param>
+    /// <param name="places">Receives the new places. Clear it after a failure.</param>
     /// <exception cref="InvalidDataException">The segment is damaged or too new.</exception>
-    public static SegmentHeader Apply(string directory, SqliteConnection node, string[] foreign)
+    public static SegmentHeader Apply(
+        string directory, SqliteConnection node, string[] foreign, CopiedPlaces places)
     {
         using EventReceiver receiver = new(directory, node, foreign);
         node.RunScript("PRAGMA secure_delete = ON");
+        CopiedPlaces.Prepare(node);
         return EventKey.Load(directory).Read(Path.Combine(directory, FileName), (header, events) =>
         {
+            if (header.Number == EventFeed.FullCopy)
+            {
+                // An earlier release sends no places, and its rows replace those of the old one.
+                places.Clear();
+                node.Execute($"DELETE FROM {ChangeLog.PlaceTable}");
+            }
+
             receiver.Apply(events);
-            receiver.Finish(isFull: header.Number == 0);
+            receiver.Finish(header.Number, places);
             return header;
         });
     }
 
-    private void Finish(bool isFull)
+    private void Finish(long kind, CopiedPlaces places)
     {
+        places.Update(StoreFile.Name, _node);
         foreach ((string name, SqliteConnection database) in Connections)
         {
+            places.Update(name, database, isReplaced: _written.Contains(name));
             database.Finish();
 
             // With a rollback journal, a backup of the standby would block every later write.
@@ -60,9 +72,14 @@ internal sealed class EventReceiver : EventApplier
             }
         }
 
-        if (isFull)
+        if (kind != EventFeed.Changes)
         {
-            DeleteUnlisted();
+            DeleteUnlistedFiles();
+        }
+
+        if (kind == EventFeed.FullCopy)
+        {
+            DeleteUnlistedDatabases();
         }
 
         if (IsOwn("ocpp/chargers"))
@@ -73,15 +90,17 @@ internal sealed class EventReceiver : EventApplier
         DiskSync.Folder(_directory);
     }
 
-    /// <summary>Deletes what a full copy does not contain.</summary>
-    private void DeleteUnlisted()
+    private void DeleteUnlistedFiles()
     {
         foreach (string path in
             ShippedFiles.List(_directory).Select(each => each.Path).Except(_written).ToArray())
         {
             Delete(path);
         }
+    }
 
+    private void DeleteUnlistedDatabases()
+    {
         foreach (string name in ShippedTables.In(_directory).Except([StoreFile.Name, .. _written]))
         {
             SqliteFiles.Delete(PathOf(name));
@@ -117,7 +136,14 @@ internal sealed class EventReceiver : EventApplier
             "SQLite can turn triggers off");
         database.RunScript(
             "PRAGMA synchronous = EXTRA; PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF;");
+        if (mode == SqliteOpenMode.ReadWriteCreate)
+        {
+            // Otherwise a large copy writes its index pages and statement journals many times.
+            database.RunScript("PRAGMA cache_size = -131072; PRAGMA temp_store = MEMORY;");
+        }
+
         database.BeginWrite();
+        CopiedPlaces.Prepare(database);
         return database;
     }
 

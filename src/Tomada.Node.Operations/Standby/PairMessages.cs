@@ -57,16 +57,19 @@ public sealed record PromoteRequest(bool Force, bool Review);
 
 /// <summary>A standby's request for local events.</summary>
 /// <param name="Generation">The generation of the node that it expects to respond.</param>
-/// <param name="Cursor">The ID of the last segment that it applied; null for a full copy.</param>
+/// <param name="Cursor">The ID of the last segment that it applied; null after its start.</param>
 /// <param name="Ticket">Set to request a handover.</param>
 /// <param name="Height">Its newest block. A handover includes all later ones.</param>
 /// <param name="Block">The checksum of that block, which the active node compares.</param>
 /// <param name="History">The tip of its data history, which the active node must contain.</param>
 /// <param name="Pass">See <see cref="RoleFile.Pass"/>.</param>
 /// <param name="Invitation">The <see cref="Admission"/> that its own database holds.</param>
+/// <param name="Places">Its <see cref="CopiedPlaces"/>, for a node that does not know the cursor.
+/// </param>
 internal sealed record EventsRequest(
     long Generation, string? Cursor, string? Ticket = null, long Height = 0, string? Block = null,
-    string? History = null, string? Pass = null, string? Invitation = null);
+    string? History = null, string? Pass = null, string? Invitation = null,
+    Dictionary<string, string?>? Places = null);
 
 /// <summary>What the successor must know before it uses the released voting key.</summary>
 /// <param name="Height">The old node has deleted its votes up to this block.</param>

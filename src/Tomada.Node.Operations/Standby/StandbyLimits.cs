@@ -15,6 +15,9 @@ public static class StandbyLimits
     /// <summary>How often the active node checks the other machine.</summary>
     public static readonly TimeSpan WatchPeriod = TimeSpan.FromSeconds(1);
 
+    /// <summary>How often a standby checks its databases. It copies a damaged one again.</summary>
+    public static readonly TimeSpan CheckPeriod = TimeSpan.FromDays(1);
+
     /// <summary>How long the other machine may be silent before a request to it fails.</summary>
     public static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(5);
 

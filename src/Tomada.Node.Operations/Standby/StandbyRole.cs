@@ -1,5 +1,6 @@
 using Tomada.Node.Backup;
 using Tomada.Node.Peers;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -16,6 +17,7 @@ internal sealed partial class StandbyRole(PairNode node)
     private volatile Progress _progress = new(null, 0, StartingText);
     private volatile DataHistory? _history;
     private ContactWatch _contact = new(node.Wall);
+    private CopiedPlaces _places = new();
     private string? _cursor;
     private string? _logged;
 
@@ -30,6 +32,9 @@ internal sealed partial class StandbyRole(PairNode node)
             ? "The standby is still receiving or applying local events."
             : null);
 
+    /// <summary>Without a cursor, the active node looks at the places.</summary>
+    private string? Cursor => _places.HasDamage ? null : _cursor;
+
     /// <summary>Returns once the directory is active.</summary>
     public async Task<Promoted?> RunAsync(CancellationToken stop)
     {
@@ -37,6 +42,7 @@ internal sealed partial class StandbyRole(PairNode node)
         _contact = new(node.Wall);
         Takeover.StandBy(node);
         _history = HistoryRecord.Inspect(node.DataDirectory);
+        _places = CopiedPlaces.Load(node.DataDirectory);
         LogStandby(node.Logger, node.PartnerName);
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -44,9 +50,10 @@ internal sealed partial class StandbyRole(PairNode node)
             () => node.Host.FollowAsync(node.Partner, store => _store = store, ending.Token),
             CancellationToken.None);
         Task<Decision> copying = Task.Run(() => CopyAsync(ending.Token), CancellationToken.None);
+        Task checking = CheckAsync(ending.Token);
         await Task.WhenAny(following, copying);
         await ending.CancelAsync();
-        await Task.WhenAll(following, copying)
+        await Task.WhenAll(following, copying, checking)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         (_store, _history) = (null, null);
         await following;
@@ -63,6 +70,21 @@ internal sealed partial class StandbyRole(PairNode node)
         Version.TryParse(version.Split('+', '-')[0], out Version? theirs)
         && Version.TryParse(than.Split('+', '-')[0], out Version? own)
         && theirs > own;
+
+    /// <summary>Finds damage in rows that never change, while the active node still has them.
+    /// </summary>
+    private async Task CheckAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            await Task.Delay(StandbyLimits.CheckPeriod, node.Wall, stop);
+            foreach (string name in
+                await Database.RunLongAsync(() => _places.ForgetDamaged(node.DataDirectory, stop)))
+            {
+                LogDamaged(node.Logger, name);
+            }
+        }
+    }
 
     private async Task<Decision> CopyAsync(CancellationToken stop)
     {
@@ -193,15 +215,13 @@ internal sealed partial class StandbyRole(PairNode node)
         (long height, string? block) = store.Read(VotingState.ReadTip);
         Download download = await node.Partner.EventsAsync(
             new EventsRequest(
-                active.Generation, _cursor, null, height, block, _history!.Tip.ToString(),
-                node.Role.Pass, store.Read(Admission.Read)),
+                active.Generation, Cursor, null, height, block, _history!.Tip.ToString(),
+                node.Role.Pass, store.Read(Admission.Read), _places.ToDictionary()),
             Takeover.SegmentPath(node),
             stop);
         if (download.HasSegment)
         {
-            // If it fails, only a full copy can follow.
-            _cursor = null;
-            _cursor = Takeover.ApplySegment(node, work => store.Write(work)).Generation;
+            Apply(store);
             _history = store.Read(db => HistoryRecord.Read(db)).Earlier;
         }
 
@@ -220,12 +240,29 @@ internal sealed partial class StandbyRole(PairNode node)
             : null);
     }
 
+    private void Apply(NodeStore store)
+    {
+        try
+        {
+            _cursor = Takeover.ApplySegment(node, work => store.Write(work), _places).Generation;
+        }
+        catch
+        {
+            // The cause may be in the data, so only a full copy can follow.
+            _cursor = null;
+            _places.Clear();
+            throw;
+        }
+    }
+
     private async Task<Decision> RequestHandoverAsync(
         PairStatus other, string ticket, CancellationToken stop)
     {
         long height = Height ?? throw new PairRejectedException(LoadingText);
         Download last = await node.Partner.EventsAsync(
-            new EventsRequest(other.Generation, _cursor, ticket, height, Pass: node.Role.Pass),
+            new EventsRequest(
+                other.Generation, Cursor, ticket, height, Pass: node.Role.Pass,
+                Places: _places.ToDictionary()),
             Takeover.SegmentPath(node),
             stop);
         Invariant.Require(last is { HasSegment: true, Terms: not null }, "a handover has terms");
@@ -259,6 +296,10 @@ internal sealed partial class StandbyRole(PairNode node)
 
     [LoggerMessage(LogLevel.Warning, "The standby is not ready. {Problem}")]
     private static partial void LogNotReady(ILogger logger, string problem);
+
+    [LoggerMessage(
+        LogLevel.Warning, "{Database} is damaged and is copied again. Check the disk.")]
+    private static partial void LogDamaged(ILogger logger, string database);
 
     /// <summary>The last successful request for events, and the result of the last attempt.
     /// </summary>

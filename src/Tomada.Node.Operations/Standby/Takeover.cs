@@ -41,11 +41,14 @@ internal static partial class Takeover
     /// <summary>Applies the downloaded segment, and deletes it.</summary>
     /// <param name="node">The standby.</param>
     /// <param name="write">Runs one write of its node.db.</param>
+    /// <param name="places">Receives the new places.</param>
     public static SegmentHeader ApplySegment(
-        PairNode node, Func<Func<SqliteConnection, SegmentHeader>, SegmentHeader> write)
+        PairNode node, Func<Func<SqliteConnection, SegmentHeader>, SegmentHeader> write,
+        CopiedPlaces places)
     {
         string[] foreign = FindForeignFolders(node);
-        SegmentHeader header = write(db => EventReceiver.Apply(node.DataDirectory, db, foreign));
+        SegmentHeader header =
+            write(db => EventReceiver.Apply(node.DataDirectory, db, foreign, places));
         File.Delete(SegmentPath(node));
         return header;
     }
@@ -79,7 +82,11 @@ internal static partial class Takeover
         using (Database file = node.Host.OpenFile())
         {
             isWhole = TryApplyLeftover(node, file);
-            file.Write(Forfeit);
+            file.Write(db =>
+            {
+                ChangeLog.LeavePlace(db);
+                return Forfeit(db);
+            });
         }
 
         DateTimeOffset now = node.Wall.GetUtcNow();
@@ -151,7 +158,7 @@ internal static partial class Takeover
     {
         // The segment may add blocks, and a start indexes the transactions of only the newest.
         new WaitingPlaces(file, new ChainStore(file).ReadBlock).WriteAll(file);
-        ApplySegment(node, work => file.Write(work));
+        ApplySegment(node, work => file.Write(work), new CopiedPlaces());
     }
 
     /// <summary>Lists the folders whose files another program, or the other node, writes.</summary>

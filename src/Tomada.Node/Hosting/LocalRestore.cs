@@ -146,6 +146,7 @@ public static class LocalRestore
             {
                 // The backup does not know a standby that was admitted after it.
                 MetaRows.Remove(db, Admission.Key);
+                ChangeLog.LeavePlace(db);
                 return new HistoryRecord(history).Write(db);
             });
         }

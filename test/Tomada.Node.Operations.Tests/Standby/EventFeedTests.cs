@@ -16,6 +16,7 @@ public sealed class EventFeedTests : IAsyncDisposable
     private readonly EventFeed _feed;
     private readonly string _standby;
     private readonly NodeStore _store;
+    private CopiedPlaces _places = new();
     private string? _cursor;
 
     public EventFeedTests()
@@ -25,8 +26,9 @@ public sealed class EventFeedTests : IAsyncDisposable
         _store = NodeHost.OpenStore(_standby);
     }
 
-    private EventsRequest Request =>
-        new(0, _cursor, History: HistoryRecord.Inspect(_standby).Tip.ToString());
+    private EventsRequest Request => new(
+        0, _cursor, History: HistoryRecord.Inspect(_standby).Tip.ToString(),
+        Places: _places.ToDictionary());
 
     private string SegmentPath => Path.Combine(_standby, EventReceiver.FileName);
 
@@ -84,7 +86,8 @@ public sealed class EventFeedTests : IAsyncDisposable
         Assert.Throws<PairRejectedException>(() => feed.Read(Request, CancellationToken.None));
         _active.Restart();
         _feed.Dispose();
-        Assert.Equal(0, Copy()!.Number);
+        Assert.Equal(EventFeed.ChangesAndAllFiles, Copy()!.Number);
+        AssertEqual();
     }
 
     [Fact]
@@ -116,21 +119,161 @@ public sealed class EventFeedTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData(1, true)]
-    [InlineData(300, false)]
-    public void Changes_that_left_the_log_arrive_in_a_full_copy(int changes, bool shipsToo)
+    [InlineData(1, 24)]
+    [InlineData(300, 0)]
+    public void Changes_that_left_the_log_arrive_in_a_full_copy(int changes, int hours)
     {
         Copy();
-        _active.Store.Write(db => Enumerable.Range(0, changes).Sum(
-            at => db.Execute("INSERT INTO restore_holds VALUES (1, ?1, NULL)", $"station-{at}")));
-        if (shipsToo)
+        AddHolds("station", changes);
+        _active.Wall.Advance(TimeSpan.FromHours(hours));
+
+        Assert.Contains(StoreFile.Name, CopyAndListWhole());
+        AssertEqual();
+    }
+
+    [Theory]
+    [InlineData("active")]
+    [InlineData("standby")]
+    [InlineData("day")]
+    public void A_restart_or_a_new_day_copies_no_database_again(string what)
+    {
+        _active.Write("ocpp/chargers/cp-1/key", "key");
+        Copy();
+        for (int hour = 0; hour < (what == "day" ? 30 : 1); hour++)
         {
-            // The first shipment to a directory erases the keys of earlier changes.
+            Enroll($"car-{hour}");
+            _active.Cards.Add(new($"04AABB{hour:00}"));
+            File.Delete(Path.Combine(_active.Data, "ocpp/chargers/cp-1/key"));
+            _active.Wall.Advance(TimeSpan.FromHours(1));
+            Restart(what);
             _active.Ship();
+
+            Assert.Empty(CopyAndListWhole());
+            AssertEqual();
+        }
+    }
+
+    [Fact]
+    public void An_erased_car_leaves_the_change_log_within_a_day()
+    {
+        Copy();
+        Enroll("ana");
+        _active.Registry.Revoke(DeviceKind.Car, "ana");
+        _active.Registry.Erase("ana", _ => false);
+        Assert.NotEqual(0, CountKeys());
+        for (int hour = 0; hour < 24; hour++)
+        {
+            Copy();
+            _active.Wall.Advance(TimeSpan.FromHours(1));
+            Restart("active");
         }
 
-        Assert.Equal(0, Copy()!.Number);
+        Copy();
+        Assert.Equal(0, CountKeys());
         AssertEqual();
+
+        long CountKeys() => _active.Store.Read(
+            db => db.Number("SELECT count(*) FROM shipping_changes WHERE k1 = 'car/ana'"));
+    }
+
+    /// <summary>The history misses this, because the other database has gone further.</summary>
+    [Fact]
+    public void A_database_that_lost_its_last_change_is_copied_again_although_numbers_repeat()
+    {
+        Copy();
+        using SqliteConnection own = ShippingNode.Connect(_active.Data, Databases.Cards.FileName);
+        long before = ChangeLog.Count(own);
+        own.Execute("INSERT INTO lists VALUES ('br-bbb', 1, 1, 1, 0, NULL, 0, 0)");
+        Copy();
+        own.Execute("DELETE FROM lists");
+        own.Execute("DELETE FROM shipping_changes WHERE number > ?1", before);
+        own.Execute("INSERT INTO lists VALUES ('br-ccc', 1, 1, 1, 0, NULL, 0, 0)");
+        Restart("active");
+
+        Assert.Equal([Databases.Cards.FileName], CopyAndListWhole());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_damaged_database_of_the_standby_is_copied_again(bool isRunning)
+    {
+        _active.Cards.Add(new("04AABBCC"));
+        Copy();
+        using (FileStream file = File.OpenWrite(Path.Combine(_standby, Databases.Cards.FileName)))
+        {
+            file.Position = 8_192;
+            file.Write(new byte[4_096]);
+        }
+
+        Restart(isRunning ? "nothing" : "standby");
+        if (isRunning)
+        {
+            _places.ForgetDamaged(_standby, CancellationToken.None);
+            _cursor = _places.HasDamage ? null : _cursor;
+        }
+
+        Assert.Equal([Databases.Cards.FileName], CopyAndListWhole());
+        Assert.False(_places.HasDamage);
+        AssertEqual();
+    }
+
+    [Fact]
+    public void A_standby_that_has_begun_a_forced_takeover_gets_a_full_copy()
+    {
+        Copy();
+        using (SqliteConnection main = ShippingNode.Connect(_standby, StoreFile.Name))
+        using (SqliteConnection copy = ShippingNode.Connect(_standby, Databases.Cards.FileName))
+        {
+            ChangeLog.LeavePlace(main);
+            copy.Execute("INSERT INTO lists VALUES ('br-bbb', 1, 1, 1, 0, NULL, 0, 0)");
+        }
+
+        Restart("standby");
+
+        Assert.Equal(EventFeed.FullCopy, Copy()!.Number);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void The_standby_is_equal_after_any_restarts_and_lost_or_older_files(int seed)
+    {
+        Random random = new(seed);
+        string cards = Path.Combine(_standby, Databases.Cards.FileName);
+        Copy();
+        byte[] olderCards = File.ReadAllBytes(cards);
+        Action<int>[] steps =
+        [
+            step => Enroll($"car-{step}"),
+            step => _active.Cards.Add(new($"04AABB{step:00}")),
+            step => AddHolds($"station-{step}", random.Next(300)),
+            _ => _active.Store.Write(db => db.Execute("DELETE FROM restore_holds")),
+            step => _active.Write($"ocpp/chargers/cp-{step % 3}/key", $"{step}"),
+            _ => _active.Wall.Advance(TimeSpan.FromHours(random.Next(30))),
+            _ => _active.Ship(),
+            _ => Download(),
+            _ => Restart("active"),
+            _ => Restart("standby"),
+            _ => olderCards = File.Exists(cards) ? File.ReadAllBytes(cards) : olderCards,
+            _ => Stopped(() => File.WriteAllBytes(cards, olderCards)),
+            _ => Stopped(() => SqliteFiles.Delete(cards)),
+        ];
+        for (int step = 0; step < 60; step++)
+        {
+            steps[random.Next(steps.Length)](step);
+            if (step % 3 == 2)
+            {
+                Copy();
+                AssertEqual();
+            }
+        }
+
+        void Stopped(Action change)
+        {
+            change();
+            Restart("standby");
+        }
     }
 
     [Fact]
@@ -230,7 +373,7 @@ public sealed class EventFeedTests : IAsyncDisposable
         List<string> before = ShippingNode.Dump(_standby);
         _active.Store.Write(db => db.Execute(
             "INSERT INTO restore_holds VALUES (1, ?1, NULL)", new string('x', 200_000)));
-        _cursor = null;
+        (_cursor, _places) = (null, new());
         Download();
         File.WriteAllBytes(SegmentPath, File.ReadAllBytes(SegmentPath)[..^1]);
 
@@ -263,6 +406,35 @@ public sealed class EventFeedTests : IAsyncDisposable
 
     private void Enroll(string car) => _active.Registry.Enroll(DeviceKind.Car, car);
 
+    private void AddHolds(string name, int count) => _active.Store.Write(db => Enumerable
+        .Range(0, count)
+        .Sum(at => db.Execute("INSERT INTO restore_holds VALUES (1, ?1, NULL)", $"{name}-{at}")));
+
+    private void Restart(string node)
+    {
+        if (node == "active")
+        {
+            _feed.Dispose();
+            _active.Restart();
+        }
+        else if (node == "standby")
+        {
+            (_cursor, _places) = (null, CopiedPlaces.Load(_standby));
+        }
+    }
+
+    /// <summary>Applies a segment, and returns the databases of which it has all rows.</summary>
+    private string[] CopyAndListWhole()
+    {
+        Assert.True(Download());
+        string[] whole = EventKey.Load(_standby).Read(SegmentPath, (_, events) => events
+            .OfType<ShippedEvent.Table>()
+            .Where(each => each is { IsFull: true, Shape.Name: not ChangeLog.PlaceTable })
+            .Select(each => each.Database).Distinct().ToArray());
+        Apply();
+        return whole;
+    }
+
     private void AssertEqual() =>
         Assert.Equal(ShippingNode.Dump(_active.Data), ShippingNode.Dump(_standby));
 
@@ -284,7 +456,8 @@ public sealed class EventFeedTests : IAsyncDisposable
 
     private SegmentHeader Apply(params string[] foreign)
     {
-        SegmentHeader header = _store.Write(db => EventReceiver.Apply(_standby, db, foreign));
+        SegmentHeader header =
+            _store.Write(db => EventReceiver.Apply(_standby, db, foreign, _places));
         _cursor = header.Generation;
         return header;
     }

@@ -1,5 +1,8 @@
+using System.Globalization;
 using System.Security.Cryptography;
+using System.Text;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Peers;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
@@ -12,6 +15,10 @@ namespace Tomada.Node.Backup.Shipping;
 /// </summary>
 internal sealed class ChangeLog : IDisposable
 {
+    /// <summary>The table in which a copy stores the <see cref="Place"/> that it has reached.
+    /// </summary>
+    public const string PlaceTable = "shipping_place";
+
     private const int KeysMax = 4;
 
     // Trimming in steps keeps a delete out of most writes.
@@ -21,15 +28,12 @@ internal sealed class ChangeLog : IDisposable
         "SELECT name, tbl_name FROM sqlite_schema "
         + "WHERE type = 'trigger' AND name GLOB 'shipping_*'";
 
-    private const string Forget = """
-        DELETE FROM shipping_changes WHERE number < (SELECT max(number) FROM shipping_changes);
-        UPDATE shipping_changes SET source = NULL, k1 = NULL, k2 = NULL, k3 = NULL, k4 = NULL;
-        """;
-
     // The shipper and the standby's feed share the triggers, and each replaces them.
     private static readonly Lock s_restarting = new();
 
     private List<ShippedTable> _tables = [];
+    private string _schema = "";
+    private DateTimeOffset? _markedAt;
 
     public ChangeLog(string dataDirectory, string name)
     {
@@ -53,6 +57,15 @@ internal sealed class ChangeLog : IDisposable
 
     /// <summary>The newest change that the last <see cref="Write"/> included.</summary>
     public long Written { get; private set; }
+
+    /// <summary>
+    /// Names the state that the last <see cref="Write"/> reached, also for a later process. Each
+    /// change has a random tag, because a power cut or a rollback lets the numbers repeat.
+    /// </summary>
+    public string Place { get; private set; } = "";
+
+    /// <summary>Whether the next <see cref="Write"/> needs all rows.</summary>
+    public bool IsFull { get; private set; } = true;
 
     public bool HasChanges => Newest(Connection) != Shipped;
 
@@ -95,38 +108,46 @@ internal sealed class ChangeLog : IDisposable
     public static (string Lineage, long Position) PlaceOf(IEnumerable<ChangeLog> logs) =>
         Combine([.. logs.Select(each => (each.Lineage, each.Written))]);
 
+    /// <summary>Call it before a copy changes its own data, which then matches no log.</summary>
+    public static void LeavePlace(SqliteConnection db) =>
+        db.RunScript($"DROP TABLE IF EXISTS {PlaceTable}");
+
     /// <summary>Stops recording in all databases of a directory. The counters stay.</summary>
     public static void RemoveAll(string dataDirectory)
     {
         foreach (string name in ShippedTables.In(dataDirectory))
         {
             using ChangeLog log = new(dataDirectory, name);
-            log.Change(
-                log.DropTriggers([]) + "DROP TABLE IF EXISTS shipping_lineage;"
-                + (Count(log.Connection) > 0 ? Forget : ""));
+            log.Change(() => log.DropTriggers([])
+                + "DROP TABLE IF EXISTS shipping_lineage; DROP TABLE IF EXISTS shipping_mark;"
+                + (Count(log.Connection) is > 0 and var newest ? ForgetUpTo(newest) : ""));
         }
     }
 
-    /// <summary>Starts recording. A full copy must follow.</summary>
+    /// <summary>Starts recording. A full copy must follow, unless the reader can resume.</summary>
     /// <param name="changesMax">The number of changes to keep.</param>
     /// <param name="now">The wall time.</param>
-    /// <param name="forgets">Whether to delete the earlier keys, which can name an erased driver.
-    /// Another reader that has not shipped them then needs a full copy too.</param>
-    public void Restart(int changesMax, DateTimeOffset now, bool forgets = true)
+    /// <param name="place">The <see cref="Place"/> that the reader has; null if it has none.
+    /// </param>
+    public void Restart(int changesMax, DateTimeOffset now, string? place = null)
     {
+        long? resumed = FindPlace(place);
+        (IsFull, Shipped) = (resumed is null, resumed ?? 0);
         _tables = ShippedTables.Of(Connection, Name, IsForStandby);
         string lineage = FormattableString.Invariant($"{now.ToUnixTimeMilliseconds():x12}")
             + RandomNumberGenerator.GetHexString(16, lowercase: true);
         string create = FormattableString.Invariant($"""
             CREATE TABLE IF NOT EXISTS shipping_lineage (id TEXT NOT NULL);
             CREATE TABLE IF NOT EXISTS shipping_changes (
-                number INTEGER PRIMARY KEY, source TEXT, k1, k2, k3, k4);
+                number INTEGER PRIMARY KEY, source TEXT, k1, k2, k3, k4, tag INTEGER);
+            CREATE TABLE IF NOT EXISTS shipping_mark (at_ms INTEGER, number INTEGER);
             -- The changes before recording began count as one.
             INSERT INTO shipping_changes (source)
                 SELECT NULL WHERE NOT EXISTS (SELECT 1 FROM shipping_lineage);
             INSERT INTO shipping_lineage
                 SELECT '{lineage}' WHERE NOT EXISTS (SELECT 1 FROM shipping_lineage);
-            {(forgets ? Forget : "")}
+            UPDATE shipping_changes SET tag = random()
+                WHERE tag IS NULL AND number = (SELECT max(number) FROM shipping_changes);
             CREATE TRIGGER shipping_trim AFTER INSERT ON shipping_changes
             WHEN new.number % {TrimEvery} = 0 BEGIN
                 DELETE FROM shipping_changes WHERE number <= new.number - {changesMax};
@@ -134,26 +155,64 @@ internal sealed class ChangeLog : IDisposable
             """) + string.Concat(_tables.Select(TriggersOf));
         lock (s_restarting)
         {
-            Change(DropTriggers(ShippedTables.ExcludedFrom(Name, IsForStandby)) + create);
+            Change(() => DropTriggers(ShippedTables.ExcludedFrom(Name, IsForStandby))
+                + (LacksTags() ? "ALTER TABLE shipping_changes ADD COLUMN tag INTEGER;" : "")
+                + create);
         }
+
+        _schema = HashSchema();
+    }
+
+    /// <summary>
+    /// Deletes old keys, which can name an erased driver. Call it before each <see cref="Write"/>.
+    /// The newer keys stay for a reader that is away, and the stored mark separates the two.
+    /// </summary>
+    public void ForgetOld(DateTimeOffset now)
+    {
+        TimeSpan half = ShippingLimits.ChangeAge / 2;
+        if ((now - _markedAt)?.Duration() < half)
+        {
+            return;
+        }
+
+        Change(() =>
+        {
+            (long atMs, long marked) = Connection.Select(
+                "SELECT at_ms, number FROM shipping_mark",
+                row => (row.GetInt64(0), row.GetInt64(1))).SingleOrDefault();
+            _markedAt = DateTimeOffset.FromUnixTimeMilliseconds(atMs);
+            TimeSpan age = (now - _markedAt.Value).Duration();
+            if (age < half)
+            {
+                return "";
+            }
+
+            long newest = Newest(Connection);
+            _markedAt = now;
+            return ForgetUpTo(age < ShippingLimits.ChangeAge ? marked : newest)
+                + FormattableString.Invariant($"""
+                    DELETE FROM shipping_mark;
+                    INSERT INTO shipping_mark VALUES ({now.ToUnixTimeMilliseconds()}, {newest});
+                    """);
+        });
     }
 
     /// <summary>Writes all rows, or those that changed, as they are at one instant.</summary>
     /// <returns>False if changes were trimmed before they were shipped.</returns>
-    public bool Write(SegmentWriter segment, bool isFull)
+    public bool Write(SegmentWriter segment)
     {
         Connection.BeginRead();
         try
         {
             Written = Newest(Connection);
-            if (isFull)
+            Place = FormattableString.Invariant($"{Written} {TagOf(Written)} {_schema}");
+            if (IsFull)
             {
                 WriteAll(segment);
                 return true;
             }
 
-            if (Written > Shipped && Connection.Number(
-                "SELECT count(source) FROM shipping_changes WHERE number = ?1", Shipped + 1) == 0)
+            if (!HasChangesAfter(Shipped))
             {
                 return false;
             }
@@ -183,7 +242,7 @@ internal sealed class ChangeLog : IDisposable
     }
 
     /// <summary>Records that the last <see cref="Write"/> has reached the target.</summary>
-    public void Acknowledge() => Shipped = Written;
+    public void Acknowledge() => (Shipped, IsFull) = (Written, false);
 
     public void Dispose() => Connection.Dispose();
 
@@ -194,6 +253,14 @@ internal sealed class ChangeLog : IDisposable
 
     private static long Newest(SqliteConnection db) =>
         db.Number("SELECT ifnull(max(number), 0) FROM shipping_changes");
+
+    /// <summary>The last forgotten change keeps its tag, so a reader can resume from there.
+    /// </summary>
+    private static string ForgetUpTo(long number) => FormattableString.Invariant($"""
+        DELETE FROM shipping_changes WHERE number < {number};
+        UPDATE shipping_changes SET source = NULL, k1 = NULL, k2 = NULL, k3 = NULL, k4 = NULL
+            WHERE number = {number};
+        """);
 
     private static object[] ValuesOf(SqliteDataReader row)
     {
@@ -209,8 +276,8 @@ internal sealed class ChangeLog : IDisposable
     {
         Invariant.Require(table.Keys.Length <= KeysMax, $"{table.Name} has few key columns");
         string name = ShippedTable.Quote(table.Name);
-        string insert = $"INSERT INTO shipping_changes (source, {KeyColumns(table)}) "
-            + $"SELECT '{table.Name}',";
+        string insert = $"INSERT INTO shipping_changes (tag, source, {KeyColumns(table)}) "
+            + $"SELECT random(), '{table.Name}',";
         (string before, string after) = (KeysOf("old"), KeysOf("new"));
         return $"""
             CREATE TRIGGER shipping_insert_{table.Name} AFTER INSERT ON {name} BEGIN
@@ -235,11 +302,56 @@ internal sealed class ChangeLog : IDisposable
             ? ""
             : $"DROP TRIGGER {ShippedTable.Quote(row.GetString(0))};"));
 
+    /// <summary>Returns the number of a place if this log has every change after it.</summary>
+    private long? FindPlace(string? place)
+    {
+        if (place?.Split(' ') is not [var digits, var tag, var schema]
+            || !long.TryParse(digits, NumberStyles.None, null, out long number))
+        {
+            return null;
+        }
+
+        if (!IsInstalled(Connection) || LacksTags() || schema != HashSchema())
+        {
+            return null;
+        }
+
+        return TagOf(number) == tag && HasChangesAfter(number) ? number : null;
+    }
+
+    /// <summary>Whether the log is that of a release that wrote no tags.</summary>
+    private bool LacksTags() => Count(Connection) > 0 && Connection.Number(
+        "SELECT count(*) FROM pragma_table_info('shipping_changes') WHERE name = 'tag'") == 0;
+
+    private string? TagOf(long number) => Connection.Select(
+        "SELECT CAST(tag AS TEXT) FROM shipping_changes WHERE number = ?1 AND tag IS NOT NULL",
+        row => row.GetString(0), number).SingleOrDefault();
+
+    private bool HasChangesAfter(long number) => Newest(Connection) <= number || Connection.Number(
+        "SELECT count(source) FROM shipping_changes WHERE number = ?1", number + 1) > 0;
+
+    /// <summary>A migration can change rows that no trigger records, so it ends a place.</summary>
+    private string HashSchema()
+    {
+        List<string> definitions = Connection.Select(
+            "SELECT sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' "
+            + "AND tbl_name NOT GLOB 'shipping_*' ORDER BY name",
+            row => row.GetString(0));
+        long version = Connection.Number("PRAGMA user_version");
+        return Digest.Of(Encoding.UTF8.GetBytes(FormattableString.Invariant(
+            $"{NodeProgram.Own.Version} {version} {string.Join(';', definitions)}"))).ToString();
+    }
+
     /// <summary>Runs one write. After a failure, dispose this object to roll it back.</summary>
-    private void Change(string sql)
+    /// <param name="script">Returns the SQL. It runs inside the write.</param>
+    private void Change(Func<string> script)
     {
         Connection.BeginWrite();
-        Connection.RunScript(sql);
+        if (script() is not "" and var sql)
+        {
+            Connection.RunScript(sql);
+        }
+
         Connection.Finish();
     }
 

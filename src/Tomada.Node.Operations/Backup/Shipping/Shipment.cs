@@ -61,6 +61,7 @@ internal sealed class Shipment(
 
         Target.Require();
         DateTimeOffset at = wall.GetUtcNow();
+        _logs.ForEach(each => each.ForgetOld(at));
         if (_number < 0
             || IsGenerationFull
             || _logs.Count != Databases.Count()
@@ -124,6 +125,7 @@ internal sealed class Shipment(
         {
             _logs.Add(new ChangeLog(dataDirectory, name));
             _logs[^1].Restart(ChangesMax, at);
+            _logs[^1].ForgetOld(at);
         }
 
         // A target that cannot be written fails here, before the databases are read.
@@ -169,7 +171,7 @@ internal sealed class Shipment(
                 // Files go first: a charging station's journal may be older than the node's
                 // records, because it then sends its messages again.
                 _files.Write(segment);
-                isWhole = _logs.TrueForAll(each => each.Write(segment, isFull: number == 0));
+                isWhole = _logs.TrueForAll(each => each.Write(segment));
                 _blocks.Write(Main, segment);
                 reached = HistoryRecord.Ship(segment, _logs);
             },

@@ -31,6 +31,12 @@ public static class ShippingLimits
     /// <summary>Free bytes that shipping leaves on the data disk. With less, it pauses.</summary>
     public const long FreeBytesMin = 128L << 20;
 
+    /// <summary>
+    /// How long a database remembers which rows have changed. A standby that is away for more than
+    /// half of this time can need a full copy.
+    /// </summary>
+    public static readonly TimeSpan ChangeAge = TimeSpan.FromHours(24);
+
     /// <summary>The pause between two shipments.</summary>
     public static readonly TimeSpan Period = TimeSpan.FromSeconds(1);
 
