@@ -4,8 +4,9 @@ using Tomada.Primitives;
 namespace Tomada.Replication;
 
 /// <summary>
-/// Transactions that wait to be decided, by priority class, and each company's in the order of
-/// arrival. Bounded; a batch takes companies in turn, so that none can crowd out another.
+/// Transactions that wait to be decided, by priority class. Each company's reservations go first,
+/// and then its others in the order of arrival. Bounded; a batch takes companies in turn, so that
+/// none can crowd out another.
 /// </summary>
 internal sealed class PendingQueue
 {
@@ -101,15 +102,16 @@ internal sealed class PendingQueue
         }
     }
 
-    /// <summary>The company's own, by class and then oldest first.</summary>
+    /// <summary>The company's own, by class, its reservations first, and then oldest first.
+    /// </summary>
     public IEnumerable<SignedTransaction> Of(CompanyId company) => _classes.Values.SelectMany(
         lists => lists.TryGetValue(company, out Line? own)
-            ? own.Select(each => each.Transaction)
+            ? ReservationsFirst(own).Select(each => each.Transaction)
             : []);
 
     /// <summary>
-    /// Returns the next batch: class by class, one transaction of each company in turn, oldest
-    /// first. The company that has waited longest begins, so even batches of one serve them all.
+    /// Returns the next batch: class by class, one transaction of each company in turn.
+    /// The company that has waited longest begins, so even batches of one serve them all.
     /// Any company can claim an emergency, so only a share of the batch goes to those first.
     /// </summary>
     /// <param name="countMax">1 or more.</param>
@@ -134,6 +136,26 @@ internal sealed class PendingQueue
     private static PriorityClass ClassOf(SignedTransaction transaction) =>
         transaction.Content.Body is ProposeTrip trip ? trip.Priority : PriorityClass.Normal;
 
+    private static IEnumerable<Waiting> ReservationsFirst(ICollection<Waiting> own) => own
+        .Where(each => each.IsReservation).Concat(own.Where(each => !each.IsReservation));
+
+    /// <summary>
+    /// Leaves out what would push an earlier transaction out of its lane's window of sequence
+    /// numbers. That also bounds how many reservations can overtake one transaction.
+    /// </summary>
+    private static List<Waiting> WithinWindow(List<Waiting> own)
+    {
+        Dictionary<int, long> lowest = [];
+        foreach (Transaction each in own.Select(each => each.Transaction.Content))
+        {
+            lowest[each.Lane] =
+                Math.Min(each.Number, lowest.GetValueOrDefault(each.Lane, long.MaxValue));
+        }
+
+        return own.FindAll(each => each.Transaction.Content is var content
+            && content.Number - lowest[content.Lane] <= LedgerLimits.LaneWindow);
+    }
+
     /// <summary>Returns each company's transactions, positioned on the first.</summary>
     private Queue<IEnumerator<Waiting>> InTurn(
         PriorityClass priority, Func<SignedTransaction, bool> admits)
@@ -141,10 +163,11 @@ internal sealed class PendingQueue
         List<(long Since, IEnumerator<Waiting> Own)> turns = [];
         foreach (Line line in _classes[priority].Values)
         {
-            IEnumerator<Waiting> own = line.Where(each => admits(each.Transaction)).GetEnumerator();
+            List<Waiting> ready = WithinWindow([.. line.Where(each => admits(each.Transaction))]);
+            IEnumerator<Waiting> own = ReservationsFirst(ready).GetEnumerator();
             if (own.MoveNext())
             {
-                turns.Add((Math.Max(own.Current.Arrival, line.ServedAt), own));
+                turns.Add((Math.Max(ready[0].Arrival, line.ServedAt), own));
             }
         }
 
@@ -152,7 +175,11 @@ internal sealed class PendingQueue
     }
 
     /// <summary>A transaction, the hash of its bytes, and the event of its arrival.</summary>
-    private sealed record Waiting(SignedTransaction Transaction, Digest Bytes, long Arrival);
+    private sealed record Waiting(SignedTransaction Transaction, Digest Bytes, long Arrival)
+    {
+        public bool IsReservation { get; } =
+            ReservationTransactions.Includes(Transaction.Content.Body);
+    }
 
     /// <summary>One company's transactions of one class.</summary>
     private sealed class Line : LinkedList<Waiting>

@@ -15,6 +15,12 @@ public static class ReplicationLimits
     public const int PendingPerCompanyMax = 1_000;
 
     /// <summary>
+    /// From this number of waiting transactions on, a node submits only those that reserve or
+    /// change a trip. Any other gets BUSY.
+    /// </summary>
+    public const int BulkPendingMax = 750;
+
+    /// <summary>
     /// Emergencies that go first can take one in this many of a block's transactions and bytes.
     /// Further emergencies go last.
     /// </summary>

@@ -119,6 +119,51 @@ public class PendingQueueTests
     }
 
     [Fact]
+    public void A_reservation_goes_before_the_backlog_of_its_company()
+    {
+        List<SignedTransaction> backlog = Fill(ReplicationLimits.BulkPendingMax);
+        SignedTransaction trip = Trip(backlog.Count + 1, PriorityClass.Normal, Companies.A);
+        _queue.Add(trip);
+
+        Assert.Equal([trip, backlog[0]], _queue.Take(2, int.MaxValue, _ => true));
+        Assert.Equal(trip, _queue.Of(Companies.A).First());
+    }
+
+    /// <summary>A block runs in the order of its IDs, so the highest number may run first.
+    /// </summary>
+    [Theory]
+    [InlineData(1, 100)]
+    [InlineData(2, 90)]
+    [InlineData(3, 30)]
+    public void A_flood_of_reservations_lets_every_other_transaction_in(int seed, int tripPercent)
+    {
+        Random random = new(seed);
+        int number = Fill(ReplicationLimits.BulkPendingMax).Count;
+        Lane lane = Lane.Unused;
+        while (number < 3 * LedgerLimits.LaneWindow)
+        {
+            while (!_queue.IsFullFor(Companies.A))
+            {
+                _queue.Add(random.Next(100) < tripPercent
+                    ? Trip(++number, PriorityClass.Normal, Companies.A)
+                    : Companies.Transaction(Companies.Three, Companies.A, ++number));
+            }
+
+            foreach (SignedTransaction each in _queue.Take(random.Next(1, 400), 1 << 20, _ => true)
+                .OrderByDescending(each => each.Content.Number))
+            {
+                Assert.True(lane.IsFree(each.Content.Number));
+                lane = lane.Use(each.Content.Number);
+                _queue.Remove(each.Id);
+            }
+
+            Assert.All(_queue.All, each => Assert.True(lane.IsFree(each.Content.Number)));
+        }
+
+        Assert.All(_queue.All, each => Assert.True(each.Content.Number > LedgerLimits.LaneWindow));
+    }
+
+    [Fact]
     public void What_is_removed_is_gone_once()
     {
         SignedTransaction only = Fill(1)[0];
@@ -159,8 +204,10 @@ public class PendingQueueTests
         return added;
     }
 
-    private static SignedTransaction Trip(long number, PriorityClass priority)
+    private static SignedTransaction Trip(
+        long number, PriorityClass priority, CompanyId? company = null)
     {
+        CompanyId emsp = company ?? Companies.C;
         LegRequest leg = new(
             EvseId.Parse("br-bbb/evse-1"),
             new TimeWindow(
@@ -171,8 +218,8 @@ public class PendingQueueTests
             Digest.Zero);
         return SignedTransaction.Sign(
             new Transaction(
-                Companies.Three.NetworkId, Companies.C, 0, number, ClusterCompanies.Epoch,
+                Companies.Three.NetworkId, emsp, 0, number, ClusterCompanies.Epoch,
                 new ProposeTrip(Digest.Zero, priority, 30_000, [leg])),
-            ClusterCompanies.IdentityOf(Companies.C));
+            ClusterCompanies.IdentityOf(emsp));
     }
 }

@@ -20,6 +20,7 @@ internal sealed class WideAreaBench(TomadaSystem network, BenchOptions options)
     private const int TargetNodesMax = 4;
 
     private const double BlockMsMax = 2_000;
+    private const double ReservationP95MsMax = 2_000;
     private const double FailoverP95MsMax = 3_000;
     private const double ProxiedRatioMax = 1.1;
     private const int Drivers = 256;
@@ -134,17 +135,34 @@ internal sealed class WideAreaBench(TomadaSystem network, BenchOptions options)
         }
     }
 
-    /// <summary>Keeps more large transactions waiting than a block holds.</summary>
+    /// <summary>
+    /// Keeps more large transactions waiting than a block holds, while one driver reserves trips.
+    /// </summary>
     private async Task MeasureFullBlocksAsync(Measurement measurement, CancellationToken stop)
     {
+        // The driver's transactions take a few of the places.
         int clients = Math.Min(
-            BenchOptions.SubmittersMax, network.Nodes * ReplicationLimits.PendingPerCompanyMax);
+            BenchOptions.SubmittersMax,
+            network.Nodes * (ReplicationLimits.BulkPendingMax - TripOffer.Legs));
+        await using TripSystem? trips = network.Nodes < TripOffer.Legs ? null : new(network);
+        await (trips?.StartAsync(stop) ?? Task.CompletedTask);
+        Measured? driver = null;
         network.HasLargeBodies = true;
         Run run = await WatchAsync(
-            async () => await measurement.ClosedAsync(clients, stop) with { Load = "full blocks" },
+            async () =>
+            {
+                Task<Measured> full = measurement.ClosedAsync(clients, stop);
+                driver = trips is null ? null : await ReserveAsync(trips, stop);
+                return await full with { Load = "full blocks" };
+            },
             stop);
         network.HasLargeBodies = false;
         Keep(run);
+        if (driver is not null)
+        {
+            _loads.Add(BenchRun.Told(driver));
+            AddLatency("p95", driver, driver.P95, ReservationP95MsMax);
+        }
 
         // The first block may follow an idle time.
         double longestMs = run.Blocks.Zip(run.Blocks.Skip(1))
@@ -152,6 +170,10 @@ internal sealed class WideAreaBench(TomadaSystem network, BenchOptions options)
             .Skip(1).DefaultIfEmpty().Max();
         AddLatency("longest-block", run.Load, longestMs, BlockMsMax);
     }
+
+    private async Task<Measured> ReserveAsync(TripSystem trips, CancellationToken stop) =>
+        await new Measurement(trips, options with { CountsSyncs = false }).OneAtAsync(
+            "a trip during full blocks", Last(await network.LeaderAsync(stop)), stop);
 
     private async Task MeasureTripsAsync(TripSystem trips, CancellationToken stop)
     {

@@ -249,7 +249,7 @@ public sealed class LedgerClient
             return new TransactionResult(default, TransactionEnd.Busy, null, [], 0, -1, why);
         }
 
-        if (Volatile.Read(ref _waitingCount) >= ReplicationLimits.PendingPerCompanyMax)
+        if (Volatile.Read(ref _waitingCount) >= ReservationTransactions.PendingMaxFor(body))
         {
             // Check before taking a sequence number, because unused numbers leave gaps in the
             // stream.

@@ -180,10 +180,21 @@ public sealed class LedgerClientTests : IDisposable
         using CancellationTokenSource stop = new();
         Task<TransactionResult>[] waiting =
         [
-            .. Enumerable.Range(0, ReplicationLimits.PendingPerCompanyMax)
+            .. Enumerable.Range(0, ReplicationLimits.BulkPendingMax)
                 .Select(_ => desk.SubmitAsync(new ClosePeriod(1), stop.Token)),
         ];
         TransactionResult busy = await desk.SubmitAsync(new ClosePeriod(1), stop.Token);
+        Assert.Equal(TransactionEnd.Busy, busy.End);
+
+        // The rest of the room is kept for drivers.
+        CancelTrip cancel = new(new TripId(Digest.Zero));
+        waiting =
+        [
+            .. waiting,
+            .. Enumerable.Range(0, ReplicationLimits.PendingPerCompanyMax - waiting.Length)
+                .Select(_ => desk.SubmitAsync(cancel, stop.Token)),
+        ];
+        busy = await desk.SubmitAsync(cancel, stop.Token);
         Assert.Equal(TransactionEnd.Busy, busy.End);
         Assert.Equal(waiting.Length, submitted.Count);
         await stop.CancelAsync();
