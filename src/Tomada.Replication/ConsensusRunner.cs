@@ -120,6 +120,19 @@ internal sealed class ConsensusRunner
         return value.Applied;
     }
 
+    /// <inheritdoc cref="Replicator.Replay"/>
+    public AppliedBlock? Replay(ConsensusMessage.Decided proof)
+    {
+        Invariant.Require(_replica is null, "blocks are replayed before the start");
+        if (_values.RepeatUnverified(proof) is not { } value)
+        {
+            return Restore(proof, isProven: false);
+        }
+
+        StandAt(Tip.After(value.Applied, proof), Tip.Members);
+        return value.Applied;
+    }
+
     /// <inheritdoc cref="Replicator.Remember"/>
     public void Remember(HeardVotes heard) => _guilt.Remember(heard);
 

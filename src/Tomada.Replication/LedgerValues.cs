@@ -145,6 +145,33 @@ internal sealed class LedgerValues(
             : new LedgerValue(applied!, decided.Value);
     }
 
+    /// <summary>
+    /// Executes a block that this node has verified before, and takes every signature as valid.
+    /// </summary>
+    /// <returns>Null if it needs <see cref="CheckCertified"/>, as a block with a rejected voucher
+    /// does.</returns>
+    public LedgerValue? RepeatUnverified(ConsensusMessage.Decided decided)
+    {
+        if (!TryRead(decided.Value, out Block? block, out _)
+            || RecoveryBlocks.PlanOf(block) is not null)
+        {
+            return null;
+        }
+
+        try
+        {
+            return BlockExecution.TryRepeat(
+                Tip, block, VerifiedSignatures.Before, pending.Find, out AppliedBlock? applied,
+                out _)
+                ? new LedgerValue(applied!, decided.Value)
+                : null;
+        }
+        catch (Exception error) when (Containment.IsRuleBug(error))
+        {
+            return null;
+        }
+    }
+
     /// <inheritdoc/>
     public byte[]? Make(MakeRequest request)
     {

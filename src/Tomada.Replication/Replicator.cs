@@ -127,6 +127,12 @@ public sealed class Replicator
     public AppliedBlock? Restore(ConsensusMessage.Decided proof, bool isProven = false) =>
         _consensus.Restore(proof, isProven);
 
+    /// <summary>
+    /// Like <see cref="Restore"/>, for a block whose checksum shows that this node stored it. Its
+    /// signatures are verified again only if it has another result without that.
+    /// </summary>
+    public AppliedBlock? Replay(ConsensusMessage.Decided proof) => _consensus.Replay(proof);
+
     /// <summary>Takes up the votes that the store kept; after the blocks.</summary>
     public void Remember(HeardVotes heard) => _consensus.Remember(heard);
 

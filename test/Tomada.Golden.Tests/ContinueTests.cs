@@ -41,7 +41,7 @@ public class ContinueTests
         Assert.True(store.Chain.TipHeight > head.Height);
         while (replicator.State.Height < store.Chain.TipHeight)
         {
-            Assert.NotNull(replicator.Restore(Read(store, replicator.State.Height + 1)));
+            Assert.NotNull(replicator.Replay(Read(store, replicator.State.Height + 1)));
         }
 
         Assert.Equal(release.Network[^1].After.StateRoot, replicator.State.StateRoot);

@@ -40,6 +40,41 @@ public class ReplicatorTests
     }
 
     [Fact]
+    public void A_replay_verifies_signatures_only_in_a_block_that_rejected_one()
+    {
+        SmallNetwork network = new(Companies.One);
+        SignedMember forged = ClusterCompanies.Member(3) with { Signature = new byte[64] };
+        network.Submit(Companies.A, Transaction(network, Companies.A, 1));
+        network.Submit(Companies.A, SignedTransaction.Sign(
+            Transaction(network, Companies.A, 2).Content with
+            {
+                Body = new ProposeMember(new MemberChange.Admit(forged)),
+            },
+            ClusterCompanies.IdentityOf(Companies.A)));
+        network.Submit(Companies.A, Transaction(network, Companies.A, 3));
+        int checks = 0;
+        Replicator restarted = new(
+            new ReplicatorOptions(
+                Companies.A, ClusterCompanies.VoterOf(Companies.A), (key, message, signature) =>
+                {
+                    checks++;
+                    return StandInSignatures.Verify(key, message, signature);
+                }),
+            network.Genesis);
+
+        List<bool> wasChecked = [];
+        foreach (AppendedBlock block in network.BlocksOf(Companies.A))
+        {
+            checks = 0;
+            Assert.NotNull(restarted.Replay(block.Proof));
+            wasChecked.Add(checks > 0);
+        }
+
+        Assert.Equal([false, true, false], wasChecked);
+        Assert.Equal(network[Companies.A].State.StateRoot, restarted.State.StateRoot);
+    }
+
+    [Fact]
     public void A_tick_that_waited_longer_than_a_newer_one_does_not_set_the_clock_back()
     {
         SmallNetwork network = new(Companies.One);

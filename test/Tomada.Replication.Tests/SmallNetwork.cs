@@ -89,7 +89,7 @@ internal sealed class SmallNetwork
 
         foreach (AppendedBlock block in chain ?? [])
         {
-            node.Restore(block.Proof);
+            node.Replay(block.Proof);
         }
 
         _nodes[company] = node;

@@ -87,7 +87,7 @@ internal sealed partial class ChainStart(
         LaterEditionException.ThrowIfLater(replicator.State);
         while (!IsWhole && ChainRows.Read(store, replicator.State.Height + 1) is { } block)
         {
-            AppliedBlock? applied = replicator.Restore(block);
+            AppliedBlock? applied = replicator.Replay(block);
             if (replicator.Halt is not null)
             {
                 break;

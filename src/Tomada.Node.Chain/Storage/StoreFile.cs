@@ -34,10 +34,13 @@ public static class StoreFile
         {
             CheckedBytesMax = File.Exists(mark) ? long.MaxValue : checkedBytesMax,
 
-            // After a crash, the votes are checked before any is cast. The chain can wait, because
-            // every row that is read from it has a checksum.
+            // After a crash, the votes are checked before any is cast. The history can wait,
+            // because every row that is read from it has a checksum.
             UncheckedTables = File.Exists(path + "-wal")
-                ? [BlockRows.Blocks, BlockRows.Certificates, BlockRows.Transactions]
+                ? [
+                    BlockRows.Blocks, BlockRows.Certificates, BlockRows.Transactions,
+                    .. extensions.SelectMany(each => each.LargeTables),
+                ]
                 : null,
             OnMalformed = found => NoteMalformed(path, mark, found),
         };

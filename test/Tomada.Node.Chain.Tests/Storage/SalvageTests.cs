@@ -113,12 +113,18 @@ public sealed class SalvageTests
 
     [Theory]
     [InlineData("blocks", false)]
+    [InlineData("sessions", false)]
     [InlineData("votes", true)]
     public async Task After_a_crash_a_large_chain_is_checked_behind_the_start(
         string table, bool isFoundAtStart)
     {
         using TempDirectory directory = new();
+        StoreExtension history = new("history", ["CREATE TABLE sessions (id INTEGER PRIMARY KEY);"])
+        {
+            LargeTables = ["sessions"],
+        };
         Fill(directory.Path);
+        OpenLarge(out _).Dispose();
         TornFile.BreakLeaf(directory.Path, table);
         File.WriteAllBytes(Path.Combine(directory.Path, StoreFile.Name + "-wal"), []);
 
@@ -134,7 +140,8 @@ public sealed class SalvageTests
         Assert.Equal(!isFoundAtStart, later is not null);
 
         Database OpenLarge(out Salvaged? salvaged) => StoreFile.Open(
-            directory.Path, [EvidenceStore.Extension, HeadStore.Extension, RestoreHolds.Extension],
+            directory.Path,
+            [EvidenceStore.Extension, HeadStore.Extension, RestoreHolds.Extension, history],
             out salvaged, checkedBytesMax: 0);
     }
 

@@ -91,7 +91,10 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
         // Sessions have typed holds from here on, so earlier releases must reject the file.
         "SELECT 1;",
-    ]);
+    ])
+    {
+        LargeTables = [Sessions],
+    };
 
     /// <summary>Stores a session, and removes its authorization from the unused ones.</summary>
     public Task SaveAsync(CpoSession session) => EnqueueAsync(connection =>
