@@ -7,12 +7,14 @@ namespace Tomada.Node.Chargers;
 /// <summary>Lists OCPP charging stations from the data directory, even if no node runs.</summary>
 public static class ChargerList
 {
+    /// <summary>Lists all stations, or only the one with an ID.</summary>
     /// <exception cref="UserException">The gateway's file is invalid.</exception>
-    public static ChargerAnswer[] Read(string dataDirectory)
+    public static ChargerAnswer[] Read(string dataDirectory, string? id = null)
     {
         string file = GatewayFile.PathOf(dataDirectory);
         return File.Exists(file)
-            ? [.. GatewayFile.Load(file).Chargers.Select(each => Describe(each, file))]
+            ? [.. GatewayFile.Load(file).Chargers.Where(each => id is null || each.Id == id)
+                .Select(each => Describe(each, file))]
             : [];
     }
 

@@ -11,13 +11,17 @@ namespace Tomada.Node.Control;
 /// <summary>The routes behind the <c>tomada ocpp</c> commands.</summary>
 internal static class ChargerEndpoints
 {
+    private static readonly ControlParameter s_charger =
+        new("charger", typeof(string), "Only the station with this ID.");
+
     public static void Map(ControlRoutes routes, ChargerAdmission chargers)
     {
         string dataDirectory = chargers.DataDirectory;
         routes.Get(
             new("/ocpp/chargers", "listChargers", StaffRole.Look,
-                "List the OCPP charging stations that may connect."),
-            _ => RunAsync(() => Task.FromResult(ChargerList.Read(dataDirectory))));
+                "List the OCPP charging stations that may connect.", s_charger),
+            context => RunAsync(
+                () => Task.FromResult(ChargerList.Read(dataDirectory, s_charger.Text(context)))));
         routes.Post(
             new("/ocpp/chargers", "addCharger", StaffRole.Operate,
                 "Add an OCPP charging station, or replace its settings."),

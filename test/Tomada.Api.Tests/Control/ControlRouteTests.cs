@@ -364,6 +364,8 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync(
             "POST /ocpp/chargers", $$"""{"charger":"A","evses":["{{s_evse}}"]}""");
         Assert.Single((await _node.CallAsync("GET /ocpp/chargers")).EnumerateArray());
+        Assert.Single((await _node.CallAsync("GET /ocpp/chargers?charger=A")).EnumerateArray());
+        Assert.Empty((await _node.CallAsync("GET /ocpp/chargers?charger=B")).EnumerateArray());
         await ManageChargerAsync();
         await _node.CallAsync("POST /devices", Car);
         await _node.CallAsync("POST /devices/tokens", Car);

@@ -2,6 +2,8 @@ using Microsoft.Data.Sqlite;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
+using DriverFilter = Tomada.Node.Roaming.Emsp.SessionFilter;
+using DriverRows = Tomada.Node.Roaming.Emsp.SessionRows;
 
 namespace Tomada.Node.Roaming.Tests.Cpo;
 
@@ -54,6 +56,36 @@ public sealed class SessionSearchTests : IDisposable
 
         long first = Steps(() => found = SessionSearch.Find(_db, filter, long.MaxValue, 50));
         while (SessionSearch.Find(_db, filter, found[^1], 50) is { Count: > 0 } page)
+        {
+            found.AddRange(page);
+        }
+
+        Assert.Equal(all, found);
+        Assert.InRange(first, 1, scan / 10);
+    }
+
+    [Theory]
+    [InlineData(100, 140)]
+    [InlineData(null, 110)]
+    [InlineData(570, null)]
+    public void Pages_of_drivers_sessions_equal_a_scan(int? from, int? until)
+    {
+        _db.RunScript(DriverRows.Schema + DriverRows.Days + """
+            INSERT INTO sessions (
+                leg, owner, is_ad_hoc, started_ms, keep_until_ms, bytes, sha256, is_unbilled)
+            SELECT id, home, sequence % 10 > 0, started_ms, 0, x'', x'', 0 FROM cpo_sessions;
+            """);
+        DriverFilter filter = new(null, null, At(from), At(until), null, 50);
+        DriverRows rows = new(_db);
+        List<long> all = [];
+        long scan = Steps(() => all = _db.Select(
+            "SELECT number FROM sessions NOT INDEXED WHERE is_ad_hoc AND started_ms >= ?1 "
+            + "AND started_ms < ?2 ORDER BY number DESC",
+            row => row.GetInt64(0), (from ?? 0) * HourMs, (until ?? 9_999) * HourMs));
+        List<long> found = [];
+
+        long first = Steps(() => found = rows.ListNumbers(filter));
+        while (rows.ListNumbers(filter with { Before = found[^1] }) is { Count: > 0 } page)
         {
             found.AddRange(page);
         }

@@ -12661,7 +12661,10 @@ export interface operations {
     };
     listChargers: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Only the station with this ID. */
+                charger?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;

@@ -6,11 +6,6 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <summary>Finds the stored sessions that match a filter, through the narrowest index.</summary>
 internal static class SessionSearch
 {
-    private const long DayMs = 86_400_000;
-
-    // It must equal the expression of the index cpo_sessions_day.
-    private const string Day = "started_ms / 86400000";
-
     /// <summary>Lists the sequence numbers before another one, the newest first.</summary>
     public static List<long> Find(
         SqliteConnection connection, SessionFilter filter, long before, int limit)
@@ -26,24 +21,10 @@ internal static class SessionSearch
             _ => Select("NOT INDEXED WHERE true"),
         };
 
-        // Within a day, the index is in the order of the result, so no query sorts the whole range.
-        List<long> SelectByDay()
-        {
-            List<long> found = [];
-            for (long last = until / DayMs; LastDay(last) is [var day]; last = day - 1)
-            {
-                List<long> more = Select(
-                    $"INDEXED BY cpo_sessions_day WHERE {Day} = ?9",
-                    above: found.Count == limit ? found.LastOrDefault() : 0, day);
-                found = [.. found.Concat(more).OrderDescending().Take(limit)];
-            }
-
-            return found;
-        }
-
-        List<long> LastDay(long last) => connection.Select(
-            $"SELECT {Day} FROM cpo_sessions WHERE {Day} BETWEEN ?1 AND ?2 ORDER BY 1 DESC LIMIT 1",
-            row => row.GetInt64(0), from / DayMs, last);
+        List<long> SelectByDay() => DayIndex.Find(
+            connection, "cpo_sessions", from, until, limit,
+            (day, above) =>
+                Select($"INDEXED BY cpo_sessions_day WHERE {DayIndex.Day} = ?9", above, day));
 
         List<long> Select(string source, long above = 0, long day = 0) => connection.Select(
             $"SELECT sequence FROM cpo_sessions {source} AND sequence < ?1 AND sequence > ?8 "

@@ -49,7 +49,7 @@ internal sealed partial class EmspService : IAsyncDisposable
             dataDirectory, rows => rows.Prune(ledger.State().TimeLessOutages(ledger.Now())));
         Spending = new(ledger, _store.Write(rows => rows.Terms.KeepLimits(config, ledger.Now())));
         Standing = new StandingSender(ledger, calls, sign, config);
-        Tariffs = new TariffHistory(ledger, _store, Standing.Refresh);
+        Tariffs = new TariffHistory(ledger, _store, Standing.Follow);
         Plans = new RetailPlans(ledger, _store, FindLeg);
         Bills = new BillStore(ledger, _store);
         _dueLegs = new DueLegs(ledger, FindLeg);

@@ -28,7 +28,7 @@ internal sealed class EmspStore : IDisposable
     public static DatabaseSpec Spec { get; } =
         Databases.Drivers.WithSteps(
             SessionRows.Schema, SessionRows.BackendChanges, TermsRows.Schema, PlanRows.Schema,
-            BillRows.Schema);
+            BillRows.Schema, SessionRows.Days);
 
     /// <summary>Completes when the next batch of writes is on disk.</summary>
     public Task Written => Volatile.Read(ref _written).Task;

@@ -44,6 +44,8 @@ internal sealed class SessionRows(SqliteConnection connection)
         CREATE INDEX sessions_change ON sessions (change) WHERE change IS NOT NULL;
         """;
 
+    public const string Days = $"CREATE INDEX sessions_day ON sessions ({DayIndex.Day});";
+
     private const string Select =
         "SELECT number, leg, driver, request, bytes, sha256 FROM sessions";
 
@@ -113,15 +115,33 @@ internal sealed class SessionRows(SqliteConnection connection)
             Read, owner.ToString(), before.UnixMs, limit);
 
     /// <summary>Returns ad hoc sessions that have started, the newest first.</summary>
-    public List<DriverSession> List(SessionFilter filter) => connection.Select(
-        Select + " WHERE is_ad_hoc AND number < ?1 AND started_ms >= ?2 AND started_ms < ?3 "
-            + (filter.Driver is null ? "AND ?4 = '' " : "AND driver = ?4 ")
-            + (filter.Card is null ? "AND ?5 = 0 " : "AND card = ?5 ")
-            + "ORDER BY number DESC LIMIT ?6",
-        Read,
-        filter.Before ?? long.MaxValue, filter.From?.UnixMs ?? 0,
-        filter.Until?.UnixMs ?? long.MaxValue, filter.Driver ?? string.Empty, filter.Card ?? 0,
-        filter.Limit);
+    public List<DriverSession> List(SessionFilter filter) =>
+    [
+        .. ListNumbers(filter)
+            .SelectMany(number => connection.Select(Select + " WHERE number = ?1", Read, number)),
+    ];
+
+    /// <inheritdoc cref="List"/>
+    public List<long> ListNumbers(SessionFilter filter)
+    {
+        (long from, long until) = (filter.From?.UnixMs ?? 0, filter.Until?.UnixMs ?? long.MaxValue);
+        return filter is { Driver: null, Card: null } and not { From: null, Until: null }
+            ? DayIndex.Find(
+                connection, "sessions", from, until, filter.Limit,
+                (day, above) =>
+                    Find($"INDEXED BY sessions_day WHERE {DayIndex.Day} = ?8", above, day))
+            : Find("WHERE ?8 = 0", above: 0, day: 0);
+
+        List<long> Find(string source, long above, long day) => connection.Select(
+            $"SELECT number FROM sessions {source} AND is_ad_hoc AND number < ?1 AND number > ?7 "
+                + "AND started_ms >= ?2 AND started_ms < ?3 "
+                + (filter.Driver is null ? "AND ?4 = '' " : "AND driver = ?4 ")
+                + (filter.Card is null ? "AND ?5 = 0 " : "AND card = ?5 ")
+                + "ORDER BY number DESC LIMIT ?6",
+            row => row.GetInt64(0),
+            filter.Before ?? long.MaxValue, from, until, filter.Driver ?? string.Empty,
+            filter.Card ?? 0, filter.Limit, above, day);
+    }
 
     /// <summary>Lists the ad hoc sessions that this node knows only from their CDRs.</summary>
     public List<DriverSession> WithoutVoucher() => connection.Select(

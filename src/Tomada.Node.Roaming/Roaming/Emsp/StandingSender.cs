@@ -17,15 +17,23 @@ internal sealed class StandingSender(
     HandlerLedger ledger, IPeerCalls calls, SignMessage sign, SessionsConfig config)
 {
     private readonly ConcurrentDictionary<(CompanyId Cpo, Currency), Issued> _newest = [];
+    private readonly TariffUse _tariffs = new();
     private volatile Used[]? _used;
 
     /// <summary>Raised when a CPO may need a standing voucher in another currency.</summary>
     public event Action? Changed;
 
-    /// <summary>Notes a state with other EVSEs, other tariffs or another edition.</summary>
-    public void Refresh(LedgerState state)
+    /// <summary>Notes each block, or a state after a gap. One thread calls it.</summary>
+    public void Follow(LedgerState state, AppliedBlock? block)
     {
-        (Used[]? before, Used[] now) = (_used, ListUsed(state));
+        List<Body>? bodies = block?.Transactions.OfType<SignedTransaction>()
+            .Select(each => each.Content.Body).ToList();
+        if (!_tariffs.Follow(state, bodies))
+        {
+            return;
+        }
+
+        (Used[]? before, Used[] now) = (_used, ListUsed(state, _tariffs));
         _used = now;
         if (now.Except(before ?? []).Any())
         {
@@ -36,7 +44,7 @@ internal sealed class StandingSender(
     /// <summary>Sends what a CPO lacks. Call it with each exchange of the card list.</summary>
     public async Task SendAsync(CompanyId cpo, CancellationToken ct)
     {
-        foreach ((_, Currency currency) in (_used ?? ListUsed(ledger.State()))
+        foreach ((_, Currency currency) in (_used ?? CountNow())
             .Where(each => each.Cpo == cpo))
         {
             Timestamp now = ledger.Now();
@@ -85,17 +93,23 @@ internal sealed class StandingSender(
             new Issued(new(voucher, sign(voucher.SignedMessage(state.Network))), null);
     }
 
+    private Used[] CountNow()
+    {
+        (LedgerState state, TariffUse tariffs) = (ledger.State(), new());
+        tariffs.Follow(state, null);
+        return ListUsed(state, tariffs);
+    }
+
     /// <summary>
     /// Lists the CPOs' currencies, the most used first. An EVSE that is out of service counts,
     /// because it may return while this node is unreachable.
     /// </summary>
-    private Used[] ListUsed(LedgerState state)
+    private Used[] ListUsed(LedgerState state, TariffUse tariffs)
     {
         ImmutableSortedDictionary<TariffId, Digest> hashes = state.TariffHashes;
         return !state.Edition.HasStandingVouchers ? [] :
         [
-            .. from tariff in state.Evses.Values.Where(each => each.Withdrawn is null)
-                   .SelectMany(each => TariffHistory.TariffsOf(each.Published)).CountBy(id => id)
+            .. from tariff in tariffs.Counts
                let currency = TariffBook.CurrencyOf(state, hashes.GetValueOrDefault(tariff.Key))
                where currency is not null
                group tariff.Value by new Used(tariff.Key.Company, currency.Value) into counts

@@ -12,9 +12,9 @@ namespace Tomada.Node.Roaming.Emsp;
 /// </summary>
 /// <param name="ledger">The ledger.</param>
 /// <param name="store">The database.</param>
-/// <param name="changed">Gets each state that may have other prices or another edition.</param>
+/// <param name="follow">Gets each block with its state, or only a state after a gap.</param>
 internal sealed class TariffHistory(
-    HandlerLedger ledger, EmspStore store, Action<LedgerState> changed)
+    HandlerLedger ledger, EmspStore store, Action<LedgerState, AppliedBlock?> follow)
 {
     /// <summary>Enough for a tariff that changes every hour during a whole report time.</summary>
     private const int LaterTariffsMax = 2_500;
@@ -145,13 +145,8 @@ internal sealed class TariffHistory(
             .. (block?.Transactions ?? []).Select(each => each?.Content.Body).OfType<PutEvse>()
                 .Select(each => each.Evse).Distinct().Where(state.Evses.ContainsKey),
         ];
-        bool hasTariffs = !ReferenceEquals(state.TariffHashes, before?.TariffHashes);
-        if (block is null || hasTariffs || published.Length > 0 || state.Edition != before!.Edition)
-        {
-            changed(state);
-        }
-
-        if (hasTariffs)
+        follow(state, block);
+        if (!ReferenceEquals(state.TariffHashes, before?.TariffHashes))
         {
             await RecordTariffsAsync(state, isExact: block is not null, ct).ConfigureAwait(false);
         }

@@ -12,7 +12,7 @@
 
   const periodMs = 2_000;
   const chargers = resource(
-    (signal) => control.get('/ocpp/chargers', signal), periodMs);
+    (signal) => control.get('/ocpp/chargers', signal, { charger: access.name }), periodMs);
   const charger = $derived(chargers.data?.find((each) => each.charger === access.name));
   const settings = $derived([
     [$t('access.url'), access.address],
