@@ -122,13 +122,14 @@ internal sealed class PendingQueue
         int countMax, int bytesMax, Func<SignedTransaction, bool> admits)
     {
         const int Share = ReplicationLimits.EmergencyShare;
+        HashSet<long> ready = FindReady(admits);
         Batch batch = new();
         Queue<IEnumerator<Waiting>> urgent = batch.Fill(
-            InTurn(PriorityClass.Emergency, admits), Math.Max(1, countMax / Share),
+            InTurn(PriorityClass.Emergency, ready), Math.Max(1, countMax / Share),
             bytesMax / Share, anySizeAt: 0);
         int afterShare = batch.Taken.Count;
-        batch.Fill(InTurn(PriorityClass.Normal, admits), countMax, bytesMax, afterShare);
-        batch.Fill(InTurn(PriorityClass.Flexible, admits), countMax, bytesMax, afterShare);
+        batch.Fill(InTurn(PriorityClass.Normal, ready), countMax, bytesMax, afterShare);
+        batch.Fill(InTurn(PriorityClass.Flexible, ready), countMax, bytesMax, afterShare);
         batch.Fill(urgent, countMax, bytesMax, anySizeAt: 0);
         return batch.Taken;
     }
@@ -140,34 +141,41 @@ internal sealed class PendingQueue
         .Where(each => each.IsReservation).Concat(own.Where(each => !each.IsReservation));
 
     /// <summary>
-    /// Leaves out what would push an earlier transaction out of its lane's window of sequence
-    /// numbers. That also bounds how many reservations can overtake one transaction.
+    /// Returns the arrivals of the admitted transactions, without those that would push an earlier
+    /// one out of its lane's window of numbers. That bounds how many can overtake one transaction.
     /// </summary>
-    private static List<Waiting> WithinWindow(List<Waiting> own)
+    private HashSet<long> FindReady(Func<SignedTransaction, bool> admits)
     {
-        Dictionary<int, long> lowest = [];
-        foreach (Transaction each in own.Select(each => each.Transaction.Content))
+        List<Waiting> admitted =
+        [
+            .. _classes.Values.SelectMany(lists => lists.Values).SelectMany(line => line)
+                .Where(each => admits(each.Transaction)),
+        ];
+        Dictionary<LaneId, long> lowest = [];
+        foreach (Waiting each in admitted)
         {
             lowest[each.Lane] =
                 Math.Min(each.Number, lowest.GetValueOrDefault(each.Lane, long.MaxValue));
         }
 
-        return own.FindAll(each => each.Transaction.Content is var content
-            && content.Number - lowest[content.Lane] <= LedgerLimits.LaneWindow);
+        return
+        [
+            .. admitted.Where(each => each.Number - lowest[each.Lane] <= LedgerLimits.LaneWindow)
+                .Select(each => each.Arrival),
+        ];
     }
 
     /// <summary>Returns each company's transactions, positioned on the first.</summary>
-    private Queue<IEnumerator<Waiting>> InTurn(
-        PriorityClass priority, Func<SignedTransaction, bool> admits)
+    private Queue<IEnumerator<Waiting>> InTurn(PriorityClass priority, HashSet<long> ready)
     {
         List<(long Since, IEnumerator<Waiting> Own)> turns = [];
         foreach (Line line in _classes[priority].Values)
         {
-            List<Waiting> ready = WithinWindow([.. line.Where(each => admits(each.Transaction))]);
-            IEnumerator<Waiting> own = ReservationsFirst(ready).GetEnumerator();
+            List<Waiting> byAge = [.. line.Where(each => ready.Contains(each.Arrival))];
+            IEnumerator<Waiting> own = ReservationsFirst(byAge).GetEnumerator();
             if (own.MoveNext())
             {
-                turns.Add((Math.Max(ready[0].Arrival, line.ServedAt), own));
+                turns.Add((Math.Max(byAge[0].Arrival, line.ServedAt), own));
             }
         }
 
@@ -179,6 +187,10 @@ internal sealed class PendingQueue
     {
         public bool IsReservation { get; } =
             ReservationTransactions.Includes(Transaction.Content.Body);
+
+        public LaneId Lane => new(Transaction.Content.Company, Transaction.Content.Lane);
+
+        public long Number => Transaction.Content.Number;
     }
 
     /// <summary>One company's transactions of one class.</summary>

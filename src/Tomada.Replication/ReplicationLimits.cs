@@ -15,10 +15,10 @@ public static class ReplicationLimits
     public const int PendingPerCompanyMax = 1_000;
 
     /// <summary>
-    /// From this number of waiting transactions on, a node submits only those that reserve or
-    /// change a trip. Any other gets BUSY.
+    /// A node's own waiting transactions that reserve or change a trip, and separately all its
+    /// others, so that each kind leaves room for the other. A further one gets BUSY.
     /// </summary>
-    public const int BulkPendingMax = 750;
+    public const int PendingPerKindMax = 750;
 
     /// <summary>
     /// Emergencies that go first can take one in this many of a block's transactions and bytes.

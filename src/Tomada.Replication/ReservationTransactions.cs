@@ -14,10 +14,4 @@ public static class ReservationTransactions
         or SnoozeTrip
         or ExtendLeg
         or MoveLeg;
-
-    /// <summary>Returns how many own transactions may wait before a node rejects this one.
-    /// </summary>
-    public static int PendingMaxFor(Body body) => Includes(body)
-        ? ReplicationLimits.PendingPerCompanyMax
-        : ReplicationLimits.BulkPendingMax;
 }

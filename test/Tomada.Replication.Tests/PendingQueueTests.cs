@@ -121,7 +121,7 @@ public class PendingQueueTests
     [Fact]
     public void A_reservation_goes_before_the_backlog_of_its_company()
     {
-        List<SignedTransaction> backlog = Fill(ReplicationLimits.BulkPendingMax);
+        List<SignedTransaction> backlog = Fill(ReplicationLimits.PendingPerKindMax);
         SignedTransaction trip = Trip(backlog.Count + 1, PriorityClass.Normal, Companies.A);
         _queue.Add(trip);
 
@@ -138,14 +138,15 @@ public class PendingQueueTests
     public void A_flood_of_reservations_lets_every_other_transaction_in(int seed, int tripPercent)
     {
         Random random = new(seed);
-        int number = Fill(ReplicationLimits.BulkPendingMax).Count;
+        int number = Fill(ReplicationLimits.PendingPerKindMax).Count;
+        PriorityClass[] classes = Enum.GetValues<PriorityClass>();
         Lane lane = Lane.Unused;
         while (number < 3 * LedgerLimits.LaneWindow)
         {
             while (!_queue.IsFullFor(Companies.A))
             {
                 _queue.Add(random.Next(100) < tripPercent
-                    ? Trip(++number, PriorityClass.Normal, Companies.A)
+                    ? Trip(++number, classes[random.Next(classes.Length)], Companies.A)
                     : Companies.Transaction(Companies.Three, Companies.A, ++number));
             }
 

@@ -143,7 +143,7 @@ internal sealed class WideAreaBench(TomadaSystem network, BenchOptions options)
         // The driver's transactions take a few of the places.
         int clients = Math.Min(
             BenchOptions.SubmittersMax,
-            network.Nodes * (ReplicationLimits.BulkPendingMax - TripOffer.Legs));
+            network.Nodes * (ReplicationLimits.PendingPerKindMax - TripOffer.Legs));
         await using TripSystem? trips = network.Nodes < TripOffer.Legs ? null : new(network);
         await (trips?.StartAsync(stop) ?? Task.CompletedTask);
         Measured? driver = null;

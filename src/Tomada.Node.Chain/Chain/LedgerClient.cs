@@ -58,6 +58,8 @@ public sealed class LedgerClient
     private readonly TimeProvider _wall;
     private readonly Lock _signing = new();
     private readonly RecentBlocks _recent = new();
+    private readonly StrongBox<int> _reservations = new();
+    private readonly StrongBox<int> _others = new();
     private TaskCompletionSource _moved = NewSignal();
     private LedgerState _state;
     private long _lastNumber;
@@ -249,7 +251,9 @@ public sealed class LedgerClient
             return new TransactionResult(default, TransactionEnd.Busy, null, [], 0, -1, why);
         }
 
-        if (Volatile.Read(ref _waitingCount) >= ReservationTransactions.PendingMaxFor(body))
+        StrongBox<int> ofKind = ReservationTransactions.Includes(body) ? _reservations : _others;
+        if (Volatile.Read(ref _waitingCount) >= ReplicationLimits.PendingPerCompanyMax
+            || Volatile.Read(ref ofKind.Value) >= ReplicationLimits.PendingPerKindMax)
         {
             // Check before taking a sequence number, because unused numbers leave gaps in the
             // stream.
@@ -265,6 +269,7 @@ public sealed class LedgerClient
         beforeQueued?.Invoke(transaction.Id);
         _waiting[transaction.Id] = end;
         Interlocked.Increment(ref _waitingCount);
+        Interlocked.Increment(ref ofKind.Value);
         long begun = _wall.GetTimestamp();
         try
         {
@@ -287,6 +292,7 @@ public sealed class LedgerClient
         {
             _waiting.TryRemove(transaction.Id, out _);
             Interlocked.Decrement(ref _waitingCount);
+            Interlocked.Decrement(ref ofKind.Value);
         }
     }
 

@@ -239,15 +239,9 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
 
         // A charging station's journal must not be newer than node.db. The station deletes a
         // session that the node has stored, but sending one again does no harm.
-        foreach (string name in names[false].Except([KeysFolder, BackupCount.FileName]))
+        foreach (string name in names[false].Where(name => name != KeysFolder))
         {
             files.Copy(name);
-        }
-
-        CountThisBackup();
-        if (File.Exists(Path.Combine(dataDirectory, BackupCount.FileName)))
-        {
-            files.Copy(BackupCount.FileName);
         }
 
         // The log must not be newer than the databases, so it is read first.
@@ -271,19 +265,6 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         {
             RequireSpace(scratch);
             progress(step, done, total);
-        }
-    }
-
-    private void CountThisBackup()
-    {
-        try
-        {
-            using IDisposable? owner = TempDirectory is null ? null : ActAsOwner();
-            HistoryRecord.CountBackup(dataDirectory);
-        }
-        catch (Exception failure) when (Files.IsFailure(failure))
-        {
-            // A full data disk must not prevent a backup, and Record warns of it.
         }
     }
 

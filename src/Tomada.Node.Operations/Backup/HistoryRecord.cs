@@ -49,25 +49,11 @@ internal sealed record HistoryRecord(DataHistory Earlier, string Branch = "", lo
         long count = Count(store.DataDirectory);
         store.Write(db =>
         {
-            ChangeLog.LeavePlace(db);
-
             // Changes that nothing counts are taken as one.
             long start = isCopied && ChangeLog.IsInstalled(db) ? count : count - 1;
             string branch = RandomNumberGenerator.GetHexString(BranchDigits, lowercase: true);
             return new HistoryRecord(Read(db).At(count), branch, start).Write(db);
         });
-    }
-
-    /// <summary>Counts a backup as a change, unless the change logs count the real ones.</summary>
-    public static void CountBackup(string directory)
-    {
-        string path = Path.Combine(directory, StoreFile.Name);
-        using SqliteConnection? db = File.Exists(path) ? DatabaseSnapshot.Open(path) : null;
-        string branch = db is null || ChangeLog.IsInstalled(db) ? "" : Read(db).Branch;
-        if (branch.Length > 0)
-        {
-            BackupCount.Raise(directory, branch);
-        }
     }
 
     /// <summary>Begins a history that contains no other copy, because data was lost.</summary>
@@ -84,10 +70,7 @@ internal sealed record HistoryRecord(DataHistory Earlier, string Branch = "", lo
         {
             if (DatabaseSnapshot.ReadMeta(db, Key) is { } bytes)
             {
-                HistoryRecord stored = Decode(bytes);
-                string directory = Path.GetDirectoryName(db.DataSource)!;
-                long backups = BackupCount.Read(directory, stored.Branch);
-                return stored with { Start = stored.Start - backups };
+                return Decode(bytes);
             }
         }
         catch (StoreCorruptException)

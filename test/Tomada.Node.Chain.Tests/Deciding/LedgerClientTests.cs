@@ -172,29 +172,32 @@ public sealed class LedgerClientTests : IDisposable
         Assert.Equal(mayWait, Assert.IsType<ReplicatorInput.Submitted>(input).MayWait);
     }
 
-    [Fact]
-    public async Task One_too_many_is_busy_and_takes_no_number()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task One_too_many_is_busy_and_takes_no_number(bool isFloodOfTrips)
     {
+        (Body cancel, Body close) = (new CancelTrip(new TripId(Digest.Zero)), new ClosePeriod(1));
+        (Body flood, Body other) = isFloodOfTrips ? (cancel, close) : (close, cancel);
         LedgerClient desk = Desk(
             Founded(), TimeProvider.System, out ChannelReader<OwnInput> submitted);
         using CancellationTokenSource stop = new();
         Task<TransactionResult>[] waiting =
         [
-            .. Enumerable.Range(0, ReplicationLimits.BulkPendingMax)
-                .Select(_ => desk.SubmitAsync(new ClosePeriod(1), stop.Token)),
+            .. Enumerable.Range(0, ReplicationLimits.PendingPerKindMax)
+                .Select(_ => desk.SubmitAsync(flood, stop.Token)),
         ];
-        TransactionResult busy = await desk.SubmitAsync(new ClosePeriod(1), stop.Token);
+        TransactionResult busy = await desk.SubmitAsync(flood, stop.Token);
         Assert.Equal(TransactionEnd.Busy, busy.End);
 
-        // The rest of the room is kept for drivers.
-        CancelTrip cancel = new(new TripId(Digest.Zero));
+        // The rest of the room is kept for the other kind.
         waiting =
         [
             .. waiting,
             .. Enumerable.Range(0, ReplicationLimits.PendingPerCompanyMax - waiting.Length)
-                .Select(_ => desk.SubmitAsync(cancel, stop.Token)),
+                .Select(_ => desk.SubmitAsync(other, stop.Token)),
         ];
-        busy = await desk.SubmitAsync(cancel, stop.Token);
+        busy = await desk.SubmitAsync(other, stop.Token);
         Assert.Equal(TransactionEnd.Busy, busy.End);
         Assert.Equal(waiting.Length, submitted.Count);
         await stop.CancelAsync();
