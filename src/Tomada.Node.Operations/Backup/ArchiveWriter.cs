@@ -18,8 +18,8 @@ internal static class ArchiveWriter
     public const string DataFolder = "data/";
 
     /// <summary>
-    /// The PAX keyword under which each file has the end of the data's history. Every tar program
-    /// ignores it, whereas earlier releases would reject a new field of the manifest.
+    /// The PAX keyword under which each file has the <see cref="Lineage.Comment"/>. Every tar
+    /// program ignores it, whereas earlier releases would reject a new field of the manifest.
     /// </summary>
     public const string HistoryKeyword = "comment";
 
@@ -31,19 +31,19 @@ internal static class ArchiveWriter
         Stream output,
         string folder,
         BackupManifest manifest,
-        DataHistory history,
+        string comment,
         byte[]? passphrase,
         int workFactor = BackupLimits.WorkFactor)
     {
         if (passphrase is null)
         {
-            WritePlain(output.Write, folder, manifest, history);
+            WritePlain(output.Write, folder, manifest, comment);
             return;
         }
 
         using Key key = AgeHeader.Write(output, passphrase, workFactor);
         AgePayload payload = new(output, key);
-        WritePlain(payload.Write, folder, manifest, history);
+        WritePlain(payload.Write, folder, manifest, comment);
         payload.Finish();
     }
 
@@ -52,11 +52,10 @@ internal static class ArchiveWriter
         new DirectoryInfo(folder).GetFiles("*", SearchOption.AllDirectories);
 
     private static void WritePlain(
-        Action<ReadOnlySpan<byte>> write, string folder, BackupManifest manifest,
-        DataHistory history)
+        Action<ReadOnlySpan<byte>> write, string folder, BackupManifest manifest, string comment)
     {
         KeyValuePair<string, string>[] attributes =
-            history.Position == 0 ? [] : [new(HistoryKeyword, $"{history.Tip}")];
+            comment.Length == 0 ? [] : [new(HistoryKeyword, comment)];
         using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         using CallbackStream hashed = new(write: bytes =>
         {

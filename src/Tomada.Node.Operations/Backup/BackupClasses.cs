@@ -71,7 +71,7 @@ public static class BackupClasses
         ("broker/*", BackupClass.Essential),
 
         (Roads, BackupClass.Replaceable),
-        (BackupCount.FileName, BackupClass.Replaceable),
+        (BackupMarks.FileName, BackupClass.Replaceable),
 
         ("states/synced", BackupClass.Derived),
         ("states/periods.*", BackupClass.Derived),

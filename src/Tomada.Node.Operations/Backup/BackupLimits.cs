@@ -13,6 +13,11 @@ public static class BackupLimits
     public const int BranchesMax = 128;
 
     /// <summary>
+    /// Backups that a data directory remembers as its own. It never replaces an earlier one.
+    /// </summary>
+    public const int MarksMax = 10_000;
+
+    /// <summary>
     /// Free space that a backup leaves on each disk that it writes to. The backup fails rather than
     /// fill a disk that the node may need.
     /// </summary>

@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
+using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
@@ -50,18 +51,14 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     /// <exception cref="UserException">The backup failed.</exception>
     public BackupManifest Run(string path, byte[]? passphrase) => Make(
         path,
-        (scratch, manifest, history) => AtomicFile.Replace(path, file =>
+        (scratch, manifest, own) => AtomicFile.Replace(path, file =>
         {
-            Write(file, scratch, manifest, history, passphrase, sync: () =>
+            Write(file, scratch, manifest, own, passphrase, sync: () =>
             {
                 RequireSpace(Path.GetDirectoryName(path)!);
                 DiskSync.File(file);
             });
             DiskSync.File(file);
-            Lineage own = Lineage.Of(manifest, history) with
-            {
-                Restore = DatabaseSnapshot.ReadRestore(scratch),
-            };
             Warnings.AddRange(EarlierBackups.Rotate(path, own, passphrase, Keep));
         }));
 
@@ -69,9 +66,9 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     /// <exception cref="UserException">The backup failed.</exception>
     public BackupManifest Run(Stream output, byte[]? passphrase) => Make(
         null,
-        (scratch, manifest, history) => Write(output, scratch, manifest, history, passphrase));
+        (scratch, manifest, own) => Write(output, scratch, manifest, own, passphrase));
 
-    private BackupManifest Make(string? path, Action<string, BackupManifest, DataHistory> write)
+    private BackupManifest Make(string? path, Action<string, BackupManifest, Lineage> write)
     {
         if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? config, out string? why))
         {
@@ -96,11 +93,16 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         try
         {
             DeleteLeftovers(prefix);
-            (Timestamp time, OmittedBlocks? omitted) = CopyTo(scratch, config);
+            (Timestamp time, OmittedBlocks? omitted, string? mark) = CopyTo(scratch, config);
             DataHistory history = HistoryRecord.Inspect(scratch, isBackup: true);
             BackupManifest manifest = Describe(scratch, config, time) with { Omitted = omitted };
             WarnOfGaps(scratch, manifest);
-            write(scratch, manifest, history);
+            write(scratch, manifest, Lineage.Of(manifest, history) with
+            {
+                Restore = DatabaseSnapshot.ReadRestore(scratch),
+                Mark = mark,
+                Marks = BackupMarks.Read(scratch),
+            });
             Record(manifest);
             return manifest;
         }
@@ -226,7 +228,8 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     }
 
     /// <summary>Copies the directory. Returns the time that the databases show.</summary>
-    private (Timestamp Time, OmittedBlocks? Omitted) CopyTo(string scratch, NodeConfig config)
+    private (Timestamp Time, OmittedBlocks? Omitted, string? Mark) CopyTo(
+        string scratch, NodeConfig config)
     {
         using IDisposable? owner = TempDirectory is null ? ActAsOwner() : null;
         PrivateFiles.CreateDirectory(scratch);
@@ -239,10 +242,13 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
 
         // A charging station's journal must not be newer than node.db. The station deletes a
         // session that the node has stored, but sending one again does no harm.
-        foreach (string name in names[false].Where(name => name != KeysFolder))
+        foreach (string name in names[false].Except([KeysFolder, BackupMarks.FileName]))
         {
             files.Copy(name);
         }
+
+        string? mark = TryMark();
+        files.Copy(BackupMarks.FileName);
 
         // The log must not be newer than the databases, so it is read first.
         byte[] votes = ReadVoteLog();
@@ -255,7 +261,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         databases.CopyTo(scratch, Report, omitted);
         AddLoggedBlocks(scratch, votes);
         Warnings.AddRange(files.Warnings);
-        return (time, omitted);
+        return (time, omitted, mark);
 
         // Fetching all blocks rebuilds the history and the log's tree, but no past state.
         bool NeedsDerived(string path) => isPruned
@@ -265,6 +271,29 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         {
             RequireSpace(scratch);
             progress(step, done, total);
+        }
+    }
+
+    /// <summary>Returns null if the change logs show a rollback, or if no node has started yet.
+    /// </summary>
+    private string? TryMark()
+    {
+        string path = Path.Combine(dataDirectory, StoreFile.Name);
+        using IDisposable? owner = TempDirectory is null ? null : ActAsOwner();
+        using SqliteConnection? db = File.Exists(path) ? DatabaseSnapshot.Open(path) : null;
+        if (db is null || ChangeLog.IsInstalled(db) || HistoryRecord.Read(db).Branch.Length == 0)
+        {
+            return null;
+        }
+
+        try
+        {
+            return BackupMarks.Add(dataDirectory);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            // A full data disk must not prevent a backup, and Record warns of it.
+            return null;
         }
     }
 
@@ -329,7 +358,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     }
 
     private void Write(
-        Stream target, string scratch, BackupManifest manifest, DataHistory history,
+        Stream target, string scratch, BackupManifest manifest, Lineage own,
         byte[]? passphrase, Action? sync = null)
     {
         (long written, long synced) = (0, 0);
@@ -345,7 +374,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
 
             progress("Writing", Math.Min(written, manifest.Bytes), manifest.Bytes);
         });
-        ArchiveWriter.Write(output, scratch, manifest, history, passphrase, WorkFactor);
+        ArchiveWriter.Write(output, scratch, manifest, own.Comment, passphrase, WorkFactor);
     }
 
     private void Record(BackupManifest manifest)

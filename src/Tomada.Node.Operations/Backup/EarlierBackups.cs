@@ -94,9 +94,9 @@ internal static class EarlierBackups
                 return Unreadable;
             }
 
-            string? history = (tar.GetNextEntry() as PaxTarEntry)?.ExtendedAttributes
+            string? comment = (tar.GetNextEntry() as PaxTarEntry)?.ExtendedAttributes
                 .GetValueOrDefault(ArchiveWriter.HistoryKeyword);
-            Lineage earlier = Lineage.Of(old, history is null ? null : DataHistory.Parse(history));
+            Lineage earlier = Lineage.Parse(old, comment);
             return own.KinshipOf(earlier) switch
             {
                 Kinship.Ancestor => null,

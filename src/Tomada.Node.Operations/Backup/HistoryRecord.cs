@@ -49,6 +49,8 @@ internal sealed record HistoryRecord(DataHistory Earlier, string Branch = "", lo
         long count = Count(store.DataDirectory);
         store.Write(db =>
         {
+            ChangeLog.LeavePlace(db);
+
             // Changes that nothing counts are taken as one.
             long start = isCopied && ChangeLog.IsInstalled(db) ? count : count - 1;
             string branch = RandomNumberGenerator.GetHexString(BranchDigits, lowercase: true);

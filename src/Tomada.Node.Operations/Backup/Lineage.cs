@@ -41,12 +41,28 @@ internal sealed record Lineage(
     /// <summary>The latest restore of this data.</summary>
     public RestoreRecord? Restore { get; init; }
 
+    /// <summary>The mark of a backup; null if its history counts every change.</summary>
+    public string? Mark { get; init; }
+
+    /// <summary>The <see cref="BackupMarks"/> of the backups that this data has continued.
+    /// </summary>
+    public IReadOnlyList<string> Marks { get; init; } = [];
+
+    /// <summary>The history's last branch and the mark, as a backup file stores them.</summary>
+    public string Comment => $"{History?.Tip} {Mark}".TrimEnd();
+
     public static Lineage Of(BackupManifest backup, DataHistory? history = null) => new(
         backup.Company, backup.Network, backup.NetworkId, backup.Height, backup.IdentityKey,
         history)
     {
         CreatedAt = backup.CreatedAt.ToDateTimeOffset(),
     };
+
+    /// <summary>Describes a backup file by its manifest and its <see cref="Comment"/>.</summary>
+    public static Lineage Parse(BackupManifest backup, string? comment) =>
+        comment?.Split(' ') is [var history, .. var mark]
+            ? Of(backup, DataHistory.Parse(history)) with { Mark = mark.FirstOrDefault() }
+            : Of(backup);
 
     /// <summary>Reads the owner of a directory, without its keys and history.</summary>
     public static Lineage Of(string directory, NodeConfig config)
@@ -77,6 +93,11 @@ internal sealed record Lineage(
 
         // A history can count a whole run as one change, so it misses what a restore gave up.
         if (Restore?.DataAt < other.CreatedAt && other.CreatedAt <= Restore?.At)
+        {
+            return Kinship.Relative;
+        }
+
+        if (other.Mark is { } mark && !Marks.Contains(mark))
         {
             return Kinship.Relative;
         }

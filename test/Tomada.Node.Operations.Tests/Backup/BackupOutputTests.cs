@@ -92,12 +92,14 @@ public sealed class BackupOutputTests : IDisposable
         static Digest HashOf(string file) => Digest.Of(File.ReadAllBytes(file));
     }
 
-    /// <summary>A node without a change log restarts, and its disk returns to any snapshot.
+    /// <summary>A virtual machine that returns to a snapshot with its memory does not restart.
     /// </summary>
     [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    public void A_rolled_back_disk_keeps_exactly_the_backups_that_it_lacks(int keep)
+    [InlineData(1, true)]
+    [InlineData(2, true)]
+    [InlineData(1, false)]
+    [InlineData(2, false)]
+    public void A_rolled_back_disk_keeps_exactly_the_backups_it_lacks(int keep, bool restarts)
     {
         Random random = new(keep);
         List<(string Folder, int[] Nights)> snapshots = [];
@@ -112,9 +114,9 @@ public sealed class BackupOutputTests : IDisposable
                 (string folder, nights) = snapshots[random.Next(night)];
                 Directory.Delete(_site.Data, recursive: true);
                 Copy(folder, _site.Data);
-                Start();
             }
-            else if (random.Next(4) == 0)
+
+            if (restarts && random.Next(2) == 0)
             {
                 Start();
             }
