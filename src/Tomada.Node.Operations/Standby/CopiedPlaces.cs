@@ -67,12 +67,12 @@ internal sealed class CopiedPlaces
     }
 
     /// <summary>Checks the databases that a full copy can replace, and forgets the place of each
-    /// damaged one.</summary>
+    /// damaged or missing one.</summary>
     /// <returns>The names of the damaged databases.</returns>
     public List<string> ForgetDamaged(string directory, CancellationToken stop)
     {
         List<string> damaged = [];
-        foreach (string name in ShippedTables.In(directory).Except([StoreFile.Name]))
+        foreach (string name in _places.Keys.Except([StoreFile.Name]))
         {
             try
             {

@@ -68,7 +68,7 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
                 ForgetOld(request, at);
                 Segment segment = (CanContinue(request) ? TryWriteChanges(request, at, stop) : null)
                     ?? TryRestart(request, at, stop)
-                    ?? TryRestart(request with { Places = null }, at, stop)!;
+                    ?? TryRestart(request with { Places = [] }, at, stop)!;
                 return request.Ticket is { } ticket
                     ? segment with { Terms = VotingState.ReadTerms(Main.Connection, ticket) }
                     : segment;
@@ -217,7 +217,8 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
                 return false;
             }
 
-            if (log.IsFull || log.Written != log.Shipped)
+            // A standby of an earlier release has no table for a place.
+            if (request.Places is not null && (log.IsFull || log.Written != log.Shipped))
             {
                 CopiedPlaces.Write(segment, log);
             }

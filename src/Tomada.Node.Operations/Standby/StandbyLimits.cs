@@ -18,6 +18,9 @@ public static class StandbyLimits
     /// <summary>How often a standby checks its databases. It copies a damaged one again.</summary>
     public static readonly TimeSpan CheckPeriod = TimeSpan.FromDays(1);
 
+    /// <summary>The time from a standby's start to the first of those checks.</summary>
+    public static readonly TimeSpan FirstCheckDelay = TimeSpan.FromMinutes(10);
+
     /// <summary>How long the other machine may be silent before a request to it fails.</summary>
     public static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(5);
 

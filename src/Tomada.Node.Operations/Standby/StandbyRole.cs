@@ -75,9 +75,9 @@ internal sealed partial class StandbyRole(PairNode node)
     /// </summary>
     private async Task CheckAsync(CancellationToken stop)
     {
-        while (true)
+        for (TimeSpan wait = StandbyLimits.FirstCheckDelay; ; wait = StandbyLimits.CheckPeriod)
         {
-            await Task.Delay(StandbyLimits.CheckPeriod, node.Wall, stop);
+            await Task.Delay(wait, node.Wall, stop);
             foreach (string name in
                 await Database.RunLongAsync(() => _places.ForgetDamaged(node.DataDirectory, stop)))
             {

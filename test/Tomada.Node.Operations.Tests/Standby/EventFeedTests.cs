@@ -219,6 +219,16 @@ public sealed class EventFeedTests : IAsyncDisposable
     }
 
     [Fact]
+    public void The_daily_check_finds_a_database_that_was_deleted()
+    {
+        Copy();
+        SqliteFiles.Delete(Path.Combine(_standby, Databases.Cards.FileName));
+
+        Assert.Equal(
+            [Databases.Cards.FileName], _places.ForgetDamaged(_standby, CancellationToken.None));
+    }
+
+    [Fact]
     public void A_standby_that_has_begun_a_forced_takeover_gets_a_full_copy()
     {
         Copy();

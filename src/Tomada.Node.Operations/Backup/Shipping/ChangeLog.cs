@@ -338,8 +338,11 @@ internal sealed class ChangeLog : IDisposable
             + "AND tbl_name NOT GLOB 'shipping_*' ORDER BY name",
             row => row.GetString(0));
         long version = Connection.Number("PRAGMA user_version");
-        return Digest.Of(Encoding.UTF8.GetBytes(FormattableString.Invariant(
-            $"{NodeProgram.Own.Version} {version} {string.Join(';', definitions)}"))).ToString();
+
+        // Adding page checksums rewrites the file, which can renumber rows.
+        definitions.Add(FormattableString.Invariant(
+            $"{NodeProgram.Own.Version} {version} {PageChecksums.AreIn(Connection)}"));
+        return Digest.Of(Encoding.UTF8.GetBytes(string.Join(';', definitions))).ToString();
     }
 
     /// <summary>Runs one write. After a failure, dispose this object to roll it back.</summary>

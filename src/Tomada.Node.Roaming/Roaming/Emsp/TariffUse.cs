@@ -23,7 +23,7 @@ internal sealed class TariffUse
         LedgerState? before = _seen;
         _seen = state;
 
-        // A departure withdraws EVSEs that no transaction names.
+        // A timer withdraws a former member's EVSEs. Their counts matter only if it returns.
         if (before is null || bodies is null || !ReferenceEquals(before.Members, state.Members))
         {
             _counts.Clear();
