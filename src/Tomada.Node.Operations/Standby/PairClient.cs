@@ -34,9 +34,10 @@ internal sealed class PairClient : IDisposable
     public static bool IsSilence(Exception failure) =>
         failure is HttpRequestException or HttpIOException or TimeoutException or JsonException;
 
-    /// <summary>Describes such a failure in one sentence.</summary>
+    /// <summary>Describes such a failure in one sentence. A connection that only ends during the
+    /// handshake is no reason to replace a standby.</summary>
     public static string Explain(Exception failure) =>
-        failure is HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError }
+        failure is HttpRequestException { InnerException: AuthenticationException }
             ? $"The TLS handshake failed. {PairKey.MismatchText}"
             : $"{failure.GetBaseException().Message.TrimEnd('.')}.";
 
