@@ -79,7 +79,8 @@ internal static class VoucherReasons
             "session: nothing is owed for it",
             "session: nada é devido por ela",
             "The ledger's current state has no charge with this ID for which anything is owed. "
-                + "Check the ID with 'tomada company cdrs'."),
+                + "Check the ID with 'tomada company cdrs'. If the charge has only just left the "
+                + "ledger, try again to credit it outside the ledger."),
         new(ReasonCode.OwedOutOfRange, OutcomeCode.OutOfRules,
             "owed: {owed} is not between 0 and {most}",
             "owed: {owed} não está entre 0 e {most}",

@@ -42,11 +42,14 @@ internal sealed class Member(TestNetwork network, InProcessNode node, CompanyId 
         return await request;
     }
 
-    public async Task SubmitAsync(Body body)
+    /// <summary>Returns whether it was applied. Any rejection but the given one fails.</summary>
+    public async Task<bool> SubmitAsync(Body body, ReasonCode? mayReject = null)
     {
         TransactionResult result = await RunAsync(node.Ledger.SubmitAsync(body, Stop));
-        Assert.True(result.IsApplied, $"{id} {body}: {result.Explain()}");
+        bool isExpected = mayReject is not null && result.Outcome?.Reason?.Code == mayReject;
+        Assert.True(result.IsApplied || isExpected, $"{id} {body}: {result.Explain()}");
         await network.SettleAsync();
+        return result.IsApplied;
     }
 
     public async Task<JsonNode> CallAsync(string path, string? body = null) =>

@@ -56,9 +56,12 @@ internal sealed class Office(Market market, Member self, Dice dice, DateOnly hol
     {
         JsonNode found = await self.CallAsync($"adjustments/charge?id={charge.Id}");
         market.Log($"{self.Id} corrects {charge.Id}: {found.ToJsonString()}");
-        if ((bool)found["isOnLedger"]!)
+        CreditCdr credit = new(charge.Id, charge.Half);
+
+        // The credit's own block can retire the charge. The rejection then asks to try again.
+        if ((bool)found["isOnLedger"]!
+            && await self.SubmitAsync(credit, ReasonCode.NothingToCredit))
         {
-            await self.SubmitAsync(new CreditCdr(charge.Id, charge.Half));
             return;
         }
 

@@ -26,8 +26,9 @@
     const owed = { amount, currency: total.currency };
     await (outside === null
       ? control.submit('CreditCdr', { session: id, owed })
-      : control.post('/adjustments', { charge: id, owed }));
-    charge.refresh();
+      : control.post('/adjustments', { charge: id, owed }))
+      // The block of a rejected credit can be the one in which the charge leaves the ledger.
+      .finally(() => charge.refresh());
     done();
   }
 </script>
