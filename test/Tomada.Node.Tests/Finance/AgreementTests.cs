@@ -122,7 +122,12 @@ public sealed class AgreementTests : IAsyncDisposable
             ((string?)file["references"]!.AsArray().Single(), AmountOf(file["totals"]![0])));
 
         // The backup has neither the agreement nor the payment file.
+        long height = _cpo.Ledger.State.Height;
         await RestoreAsync(_cpo, backup);
+
+        // The partner can return the rebate before the block that closed its period has arrived.
+        await _network.TickDuringAsync(
+            Eventually.UntilAsync(() => _cpo.Ledger.State.Height >= height));
         Assert.Equal(1_053, AmountOf((await RebateAsync(_cpo, 1, "DUE"))["total"]));
         JsonNode again = await CallAsync(_cpo, "bank/payment-files", "{}");
         Assert.Equal(

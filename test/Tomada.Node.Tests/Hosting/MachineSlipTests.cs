@@ -42,8 +42,16 @@ public sealed class MachineSlipTests
         string file = Path.Combine(node.Data, InstanceFile.FileName);
         await RaiseMarkAsync();
         byte[] snapshot = await File.ReadAllBytesAsync(file, Stop);
-        await RaiseMarkAsync();
-        await RaiseMarkAsync();
+        long rolledBackTo = InstanceFile.Read(file, out _)!.Own.Sequence;
+
+        // The peer stores a mark only with its own next one, and the clock can outrun a message.
+        string peerFile = Path.Combine(peer.Data, InstanceFile.FileName);
+        while (!InstanceFile.Read(peerFile, out _)!.Peers
+            .Any(each => each.Mark.Sequence > rolledBackTo))
+        {
+            await RaiseMarkAsync();
+        }
+
         await network.TickDuringAsync(Task.WhenAll(peer.StopAsync(), node.StopAsync()));
         await File.WriteAllBytesAsync(file, snapshot, Stop);
 
