@@ -40,7 +40,13 @@ public sealed class MachineSlipTests
         (InProcessNode peer, InProcessNode node) = (network.Add(), network.Add());
         await network.StartAsync(Stop);
         string file = Path.Combine(node.Data, InstanceFile.FileName);
-        await RaiseMarkAsync();
+
+        // A node that has stored no peer has nobody to wait for.
+        while (InstanceFile.Read(file, out _)!.Peers.IsEmpty)
+        {
+            await RaiseMarkAsync();
+        }
+
         byte[] snapshot = await File.ReadAllBytesAsync(file, Stop);
         long rolledBackTo = InstanceFile.Read(file, out _)!.Own.Sequence;
 
