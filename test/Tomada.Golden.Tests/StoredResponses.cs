@@ -9,6 +9,7 @@ internal static class StoredResponses
     /// <summary>The fields of a route that describe the running process.</summary>
     private static readonly Dictionary<string, string[]> s_live = new()
     {
+        ["/control/v1/agreements"] = ["unreachable"],
         ["/control/v1/ocpi"] =
             ["listen", "versionsUrl", "url", "origins", "state", "failure", "lastSeen", "unsent"],
         ["/control/v1/ocpp/chargers"] = ["heardAt", "isConnected", "status"],
