@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
+using System.Security.Cryptography;
 using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -28,6 +29,9 @@ public sealed record GatewayOptions
     /// <summary>Where to listen, when the file's word does not count.</summary>
     public IPEndPoint? Listen { get; init; }
 
+    /// <summary>Whether it runs inside a node, and so on that node's machine.</summary>
+    public bool IsEmbedded { get; init; }
+
     /// <summary>Of which chargers every message is told; default: of none.</summary>
     public Func<string, bool> IsTraced { get; init; } = _ => false;
 
@@ -46,6 +50,9 @@ public sealed record GatewayOptions
 /// </summary>
 public sealed class Gateway
 {
+    // A node reads the file every few seconds, and it can list thousands of stations.
+    private static volatile ParsedFile? s_parsed;
+
     private readonly GatewayOptions _options;
     private readonly ConcurrentDictionary<string, Running> _chargers =
         new(StringComparer.OrdinalIgnoreCase);
@@ -53,6 +60,7 @@ public sealed class Gateway
     private volatile Dictionary<string, (string Charger, ChargerEvse Evse)> _plugs = [];
     private volatile Refusals? _refusals;
     private ImmutableArray<PowerLimit> _powerLimits = [];
+    private string? _storeFailure;
 
     /// <param name="options">How it runs.</param>
     /// <param name="progress">Told what happens; from any thread.</param>
@@ -68,6 +76,12 @@ public sealed class Gateway
     /// <summary>Present if the certificate expires soon, or its files cannot be used.</summary>
     public string? CertificateProblem { get; private set; }
 
+    /// <summary>Explains each damaged file of an earlier release that is still there.</summary>
+    public IEnumerable<string> Damage => _chargers
+        .SelectMany(each => each.Value.Charger.DamagedFiles)
+        .Where(File.Exists)
+        .Select(ReleasedFiles.Explain);
+
     internal IProgress<ChargerEvent> Progress { get; }
 
     internal CancellationToken Stopping { get; private set; }
@@ -82,13 +96,24 @@ public sealed class Gateway
     {
         try
         {
+            using FileStream file = File.OpenRead(path);
+            byte[] hash = SHA256.HashData(file);
+            if (s_parsed is { } parsed && parsed.Hash.SequenceEqual(hash))
+            {
+                return parsed.Config;
+            }
+
+            byte[] bytes = File.ReadAllBytes(path);
             using JsonDocument document = JsonDocument.Parse(
-                File.ReadAllBytes(path),
-                new JsonDocumentOptions { AllowDuplicateProperties = false });
-            return GatewayConfig.Codec.TryReadJson(
-                document.RootElement, out GatewayConfig? config, out string? why)
-                    ? config
-                    : throw new GatewayConfigException($"{path}: {why}");
+                bytes, new JsonDocumentOptions { AllowDuplicateProperties = false });
+            if (!GatewayConfig.Codec.TryReadJson(
+                document.RootElement, out GatewayConfig? config, out string? why))
+            {
+                throw new GatewayConfigException($"{path}: {why}");
+            }
+
+            s_parsed = new ParsedFile(SHA256.HashData(bytes), config);
+            return config;
         }
         catch (Exception unreadable) when (unreadable
             is IOException or UnauthorizedAccessException or JsonException)
@@ -109,12 +134,30 @@ public sealed class Gateway
     /// used.</exception>
     public async Task RunAsync(CancellationToken ct)
     {
-        Stopping = ct;
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        Stopping = stop.Token;
         using FileStream own = TakeFolder();
         DateTime changed = File.GetLastWriteTimeUtc(_options.ConfigFile);
         GatewayConfig config = Read(_options.ConfigFile);
+        using GatewayStore store =
+            new(GatewayTables.Open(Folder, _options, Warn), OcppLimits.SyncPause);
+        try
+        {
+            await ListenAsync(config, changed, store, stop).ConfigureAwait(false);
+        }
+        finally
+        {
+            await StopChargersAsync(stop).ConfigureAwait(false);
+            Maintain(store);
+        }
+    }
+
+    private async Task ListenAsync(
+        GatewayConfig config, DateTime changed, GatewayStore store, CancellationTokenSource stop)
+    {
+        CancellationToken ct = stop.Token;
         IPEndPoint listen = _options.Listen ?? ParseEndPoint("listen", config.Listen);
-        Follow(config);
+        Follow(config, store);
         GatewayCertificate? certificate = config.Tls is { } tls ? new(Folder, tls) : null;
         await using WebApplication app =
             await StartAsync(listen, certificate, ct).ConfigureAwait(false);
@@ -133,13 +176,14 @@ public sealed class Gateway
                 if (now != changed)
                 {
                     changed = now;
-                    FollowIfRight();
+                    FollowIfRight(store);
                 }
 
+                Maintain(store);
                 LookAt(certificate);
                 power.Look(_powerLimits, _chargers.Select(each => each.Value.Charger));
                 var cards = localList.Read();
-                foreach (Running each in _chargers.Values)
+                foreach ((_, Running each) in _chargers)
                 {
                     each.Charger.Manager.Follow(cards);
                 }
@@ -147,8 +191,34 @@ public sealed class Gateway
         }
         finally
         {
-            await Task.WhenAll(_chargers.Values.Select(each => each.Work).Append(orders))
+            await Task.WhenAll(StopChargersAsync(stop), orders)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task StopChargersAsync(CancellationTokenSource stop)
+    {
+        await stop.CancelAsync().ConfigureAwait(false);
+        await Task.WhenAll(_chargers.Values.Select(each => each.Work))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>A failure is logged once, and the next call tries again.</summary>
+    private void Maintain(GatewayStore store)
+    {
+        try
+        {
+            store.Maintain();
+            _storeFailure = null;
+        }
+        catch (IOException failure)
+        {
+            if (failure.Message != _storeFailure)
+            {
+                Warn(failure.Message);
+            }
+
+            _storeFailure = failure.Message;
         }
     }
 
@@ -227,11 +297,11 @@ public sealed class Gateway
 
     private void Warn(string why) => Progress.Report(new ChargerEvent.Odd(string.Empty, why));
 
-    private void FollowIfRight()
+    private void FollowIfRight(GatewayStore store)
     {
         try
         {
-            Follow(Read(_options.ConfigFile));
+            Follow(Read(_options.ConfigFile), store);
         }
         catch (GatewayConfigException wrong)
         {
@@ -240,7 +310,7 @@ public sealed class Gateway
         }
     }
 
-    private void Follow(GatewayConfig config)
+    private void Follow(GatewayConfig config, GatewayStore store)
     {
         CompanyLine company = new(
             config.Company, ParseEndPoint("broker", _options.Broker ?? config.Broker),
@@ -269,13 +339,26 @@ public sealed class Gateway
 
         foreach (ChargerConfig each in config.Chargers.Where(one => !_chargers.ContainsKey(one.Id)))
         {
+            Stopping.ThrowIfCancellationRequested();
+            Charger charger = Load(each, company, store);
             CancellationTokenSource stop =
                 CancellationTokenSource.CreateLinkedTokenSource(Stopping);
-            Charger charger = new(
-                each, company, FolderOf(Folder, each.Station), _options, Progress);
             _chargers[each.Id] = new Running(
                 charger, TextOf(each), stop,
                 RunAsync(charger, ending.GetValueOrDefault(each.Id), stop.Token));
+        }
+    }
+
+    private Charger Load(ChargerConfig config, CompanyLine company, GatewayStore store)
+    {
+        try
+        {
+            return new Charger(
+                config, company, FolderOf(Folder, config.Station), store, _options, Progress);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new GatewayConfigException($"cannot load {config.Id}: {failure.Message}");
         }
     }
 
@@ -329,6 +412,8 @@ public sealed class Gateway
             throw new GatewayConfigException(unreadable.Message);
         }
     }
+
+    private sealed record ParsedFile(byte[] Hash, GatewayConfig Config);
 
     private sealed record Running(
         Charger Charger, string Text, CancellationTokenSource Stop, Task Work);

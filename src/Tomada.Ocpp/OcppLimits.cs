@@ -212,8 +212,17 @@ public static class OcppLimits
     /// </summary>
     public static TimeSpan OldStatusWaits { get; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Interval at which each station's timers are checked.</summary>
+    /// <summary>Interval between checks of a station that has a transaction or request.</summary>
     public static TimeSpan WatchInterval { get; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>Longest time between two checks of an idle station.</summary>
+    public static TimeSpan IdleWatchMax { get; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>Longest time that a reading waits for others to share its sync.</summary>
+    public static TimeSpan SyncPause { get; } = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>Interval at which old card IDs are erased from the database's log.</summary>
+    public static TimeSpan LogErasedAfter { get; } = TimeSpan.FromSeconds(5);
 
     /// <summary>Interval between checks for changes to the file that lists the stations.</summary>
     public static TimeSpan LookInterval { get; } = TimeSpan.FromSeconds(1);

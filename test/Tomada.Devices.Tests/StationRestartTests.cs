@@ -287,7 +287,8 @@ public sealed class StationRestartTests : IDisposable
 
     private StationSocket Socket(DeviceLink link, StationKey key) => new(new SocketParts(
         Options.Evses[0], Options, link, new SessionSigner(key, link), new SessionJournal(_folder),
-        new Nothing(), new PowerSupply(), new AdHocJournal(_folder, new PowerSupply()),
+        new Nothing(), new PowerSupply(),
+        new AdHocJournal(new StationFiles(_folder), new PowerSupply()),
         new AcceptedCards(link.Clock)));
 
     private sealed class Sink(Channel<StationEvent> events) : IProgress<StationEvent>

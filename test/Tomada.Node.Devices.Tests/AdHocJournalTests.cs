@@ -75,7 +75,7 @@ public sealed class AdHocJournalTests : IDisposable
     [Fact]
     public void A_full_journal_drops_only_sessions_that_nobody_pays_for()
     {
-        AdHocJournal journal = new(_folder, new PowerSupply(), queueMax: 3);
+        AdHocJournal journal = new(new StationFiles(_folder), new PowerSupply(), queueMax: 3);
         AdHocRecord paid = Ended(0, Digest.Zero);
         journal.Add(paid);
         for (int i = 1; i <= 2 * ClientLimits.AdHocKeptMax; i++)
@@ -94,7 +94,8 @@ public sealed class AdHocJournalTests : IDisposable
         }
 
         Assert.False(journal.MakeRoom());
-        Assert.Equal(paid.Id, new AdHocJournal(_folder, new PowerSupply()).TakeChanged()!.Id);
+        AdHocJournal restarted = new(new StationFiles(_folder), new PowerSupply());
+        Assert.Equal(paid.Id, restarted.TakeChanged()!.Id);
     }
 
     [Fact]
@@ -103,7 +104,7 @@ public sealed class AdHocJournalTests : IDisposable
         string folder = Directory.CreateDirectory(Path.Combine(_folder, "ad-hoc")).FullName;
         File.WriteAllText(Path.Combine(folder, "a.jsonl.new"), """{"card":"08F3A9C1"}""");
         File.WriteAllText(Path.Combine(folder, "b.jsonl"), "{\n{\n");
-        AdHocJournal journal = new(_folder, new PowerSupply());
+        AdHocJournal journal = new(new StationFiles(_folder), new PowerSupply());
         Assert.Equal([Path.Combine(folder, "b.jsonl")], journal.Unreadable);
         Assert.Equal(journal.Unreadable, Directory.GetFiles(folder));
     }

@@ -28,9 +28,7 @@ public class CardTests
         CpoSession session = Assert.Single(await world.AdHocAsync(1));
         Assert.Equal((CpoState.Recorded, 100, 20), Summary(session));
         Assert.NotNull(session.Report.Authorization);
-        await Eventually.UntilAsync(() => !Directory
-            .GetFiles(Path.Combine(world.ChargerFolder, "transactions"), "*.json")
-            .Any(path => File.ReadAllText(path).Contains(told.Tag, StringComparison.Ordinal)));
+        await Eventually.UntilAsync(() => !StoredRecords.Contain(world.GatewayFolder, told.Tag));
         Assert.DoesNotContain(
             world.Warnings, each => each.Contains(TestCards.OtherCard, StringComparison.Ordinal));
 

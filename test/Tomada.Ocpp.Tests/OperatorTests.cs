@@ -62,10 +62,8 @@ public class OperatorTests
 
         // Whoever traces sees everything, until he has gone for a while.
         messages.Trace();
-        messages.Look();
         Keep(Heartbeat);
         wall.Advance(2 * OcppLimits.TraceMax);
-        messages.Look();
         Keep(Heartbeat);
         Assert.Equal(2, File.ReadAllLines(first).Length);
 

@@ -62,7 +62,7 @@ public class RecoveryTests
             await before.StartAsync(told);
         }
 
-        await world.RestartGatewayAsync(() => File.WriteAllText(
+        await UpgradeAsync(world, () => File.WriteAllText(
             FileOf(world),
             File.ReadAllText(FileOf(world)).Replace("/dc-1", "/gone", StringComparison.Ordinal)));
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, Older);
@@ -77,7 +77,7 @@ public class RecoveryTests
         await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
         await charger.StartAsync(Told.Now("ANYBODY"));
         string draft = FileOf(world) + ".new";
-        await world.RestartGatewayAsync(() => File.Copy(FileOf(world), draft));
+        await UpgradeAsync(world, () => File.Copy(FileOf(world), draft));
         await using SpokenCharger again = await SpokenCharger.ConnectAsync(world, Older);
         await again.BootAsync();
         Assert.False(File.Exists(draft));
@@ -101,7 +101,7 @@ public class RecoveryTests
             await world.ShownAsync(EvseStatus.Charging);
         }
 
-        await world.RestartGatewayAsync(() => Downgrade(world, told));
+        await UpgradeAsync(world, () => Downgrade(world, told));
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
         await charger.MeterAsync(told, 9_300);
         await charger.StopAsync(told, 9_700);
@@ -118,7 +118,7 @@ public class RecoveryTests
             await before.StartAsync(told);
         }
 
-        await world.RestartGatewayAsync(() => Downgrade(world, told));
+        await UpgradeAsync(world, () => Downgrade(world, told));
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, Older);
         await charger.StopAsync(told, 9_700);
         CpoSession session = Assert.Single(await world.AdHocAsync(1));
@@ -157,7 +157,7 @@ public class RecoveryTests
             await before.StartAsync(damaged);
         }
 
-        await world.RestartGatewayAsync(() => File.WriteAllText(FileOf(world), """{"number":"""));
+        await UpgradeAsync(world, () => File.WriteAllText(FileOf(world), """{"number":"""));
         await world.WarnedAsync($"cannot read {FileOf(world)}");
         await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
         Told later = Told.Now("LATER", 2_000);
@@ -167,6 +167,53 @@ public class RecoveryTests
         Assert.NotEqual(damaged.Id, later.Id);
         await world.WarnedAsync("ended without a start");
     }
+
+    [Fact]
+    public async Task A_missing_database_is_reported_and_its_numbers_stay_used()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);
+        Told lost = Told.Now("EARLIER");
+        await using (SpokenCharger before = await SpokenCharger.ReadyAsync(world, Older))
+        {
+            await before.StartAsync(lost);
+        }
+
+        await world.RestartGatewayAsync(
+            () => File.Delete(StoredRecords.PathIn(world.GatewayFolder)));
+        await world.WarnedAsync("was missing or replaced");
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
+        Told later = Told.Now("LATER", 2_000);
+        await charger.StartAsync(later);
+        await charger.StopAsync(lost, 2_000);
+
+        Assert.NotEqual(lost.Id, later.Id);
+        await world.WarnedAsync("ended without a start");
+    }
+
+    [Theory]
+    [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
+    public async Task A_reading_is_on_disk_when_it_is_acknowledged(string version)
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true, factor: 1);
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, version);
+        Told told = Told.Now("ANYBODY", 1_000);
+        await charger.StartAsync(told);
+        for (int wh = 10; wh <= 50; wh += 10)
+        {
+            await charger.MeterAsync(told, 1_000 + wh);
+
+            string json = StoredRecords.Read(world.GatewayFolder)[TransactionRows.NameOf(1)];
+            Assert.Equal(wh, TransactionRows.Parse(json).Meter!.CertainWh);
+        }
+    }
+
+    /// <summary>Restarts the gateway on files, as an earlier release leaves them.</summary>
+    private static Task UpgradeAsync(GatewayWorld world, Action changeFiles) =>
+        world.RestartGatewayAsync(() =>
+        {
+            StoredRecords.MoveToFiles(world.GatewayFolder, world.ChargerFolder);
+            changeFiles();
+        });
 
     private static void Restore(GatewayWorld world)
     {

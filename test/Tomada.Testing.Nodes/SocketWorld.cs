@@ -68,7 +68,8 @@ internal sealed class SocketWorld : IAsyncDisposable
         };
         Socket = new StationSocket(new SocketParts(
             options.Evses[0], options, _link, new SessionSigner(_key, _link), _journal,
-            new Sink(this), new PowerSupply(), new AdHocJournal(_folder, new PowerSupply()),
+            new Sink(this), new PowerSupply(),
+            new AdHocJournal(new StationFiles(_folder), new PowerSupply()),
             new AcceptedCards(_link.Clock)));
         Reserve();
         _running = Socket.RunAsync(_stop.Token);

@@ -37,7 +37,7 @@ public partial class ArchitectureTests
                 "Primitives", "Transparency", "DeviceApi", "Ledger", "Routing", "Charging",
                 "Common",
             ],
-            ["Ocpp"] = ["Primitives", "Transparency", "DeviceApi", "Ledger", "Common", "Devices"],
+            ["Ocpp"] = ["Devices", "Node.Platform"],
             ["OcpiSimulator"] = ["Common"],
             ["Audit"] = [.. s_pure, "Common"],
             ["Node.Platform"] = ["Api"],

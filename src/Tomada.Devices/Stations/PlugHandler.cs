@@ -206,7 +206,7 @@ internal sealed class PlugHandler(SocketParts parts, StationSocket socket)
             return;
         }
 
-        // A transaction stays in the gateway's own files until the journal has room for it.
+        // A transaction stays in the gateway's own records until the journal has room for it.
         for (Task next = parts.AdHoc.Changed; !parts.AdHoc.MakeRoom(); next = parts.AdHoc.Changed)
         {
             await next.WaitAsync(ct).ConfigureAwait(false);

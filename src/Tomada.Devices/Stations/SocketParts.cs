@@ -31,7 +31,7 @@ internal sealed record SocketParts(
     public IPlugSource Plugs { get; } =
         Options.Plugs?.Invoke(Evse.Id) ?? new CableSocket(Options.CableFolder, Evse.Id);
 
-    public EvseMeter Meter { get; } = new(Options.Link.Folder, Evse.Id);
+    public EvseMeter Meter { get; } = new(Options.Records, Evse.Id);
 
     public ReservationFile Reservations { get; } = new(Options.Link.Folder, Evse.Id);
 

@@ -31,7 +31,7 @@ public sealed class Station : IAsyncDisposable
         _link = new DeviceLink(options.Link);
         _key = StationKey.LoadOrCreate(options.Link.Folder);
         _journal = new SessionJournal(options.Link.Folder, options.SessionsKept);
-        _adHoc = new AdHocJournal(options.Link.Folder, _power);
+        _adHoc = new AdHocJournal(options.Records, _power);
         _cards = new AcceptedCards(_link.Clock);
         _node = new NodeRequests(_link, options.CardReader);
         KeptNode node = new(options.Link.Folder);
@@ -226,6 +226,7 @@ public sealed class Station : IAsyncDisposable
         }
 
         _bootDue.Release();
+        _adHoc.RepeatProgress();
         _progress.Report(new StationEvent.Online(Name));
     }
 

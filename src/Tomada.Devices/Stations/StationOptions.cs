@@ -19,6 +19,13 @@ public sealed record StationOptions
 
     public required ImmutableArray<StationEvse> Evses { get; init; }
 
+    /// <summary>Holds its ad hoc sessions and meters. The default is files in its folder.</summary>
+    public IStationRecords Records
+    {
+        get => field ?? new StationFiles(Link.Folder);
+        init;
+    }
+
     /// <summary>
     /// Where cars of this machine find its sockets; not needed when <see cref="Plugs"/> is given.
     /// </summary>

@@ -91,7 +91,14 @@ internal static class Databases
         new("evse-status.db", FailurePolicy.Replace, BackupClass.Excluded);
 
     public static ImmutableArray<DatabaseSpec> All { get; } =
-        [Ocpi, Main, Drivers, Cards, Staff, Bank, Outages, Snapshots, Log, History, EvseStatus];
+    [
+        Ocpi, Main, Drivers, Cards, Staff, Bank, GatewayDatabase.Spec, Outages, Snapshots, Log,
+        History, EvseStatus,
+    ];
+
+    /// <summary>Lists those that this machine may open in a data directory.</summary>
+    public static IEnumerable<DatabaseSpec> LocalTo(string dataDirectory) =>
+        All.Where(each => !GatewayDatabase.IsRemote(dataDirectory, each.FileName));
 
     public static bool HasPageChecksums(string fileName) =>
         All.Any(each => each.HasPageChecksums && each.FileName == fileName);

@@ -36,7 +36,7 @@ internal static class LostFiles
             lost.Add(new(StoreFile.Name, "was missing, or was replaced by another copy"));
         }
 
-        foreach (DatabaseSpec spec in Others)
+        foreach (DatabaseSpec spec in Others.Intersect(Databases.LocalTo(store.DataDirectory)))
         {
             if (WhyLost(store.DataDirectory, spec, setsAside) is { } why)
             {
@@ -57,7 +57,9 @@ internal static class LostFiles
         }
 
         store.Database.ReopenRevision();
-        foreach (DatabaseSpec spec in Others)
+
+        // The gateway may be running, and begins its own record.
+        foreach (DatabaseSpec spec in Others.Except([GatewayDatabase.Spec]))
         {
             string path = Path.Combine(store.DataDirectory, spec.FileName);
             if (File.Exists(path) && !Revision.IsExpected(path))
@@ -101,7 +103,7 @@ internal static class LostFiles
         catch (SqliteException failure) when (SqliteFiles.IsMalformed(failure))
         {
             // The mark comes first, so that a crash cannot hide that the file has existed.
-            PrivateFiles.CreateDirectory(Path.Combine(dataDirectory, Revision.FolderName));
+            Revision.KeepRecordsBeside(path);
             Revision.NoteDamage(path);
             return setsAside
                 ? $"was malformed ({failure.Message.TrimEnd('.')}), and is now in "

@@ -8,7 +8,7 @@ using Tomada.Ocpp;
 namespace Tomada.Node.Chargers;
 
 /// <summary>
-/// Runs the OCPP gateway inside the node, which is enough for a few charging stations.
+/// Runs the OCPP gateway inside the node.
 /// </summary>
 /// <param name="dataDirectory">The node's data directory.</param>
 /// <param name="node">The node's settings.</param>
@@ -30,6 +30,11 @@ internal sealed partial class EmbeddedGateway(
             yield return new(
                 HealthCodes.OcppGatewayDown, "",
                 $"The OCPP gateway cannot start, so no charging station can connect: {failure}");
+        }
+
+        if (_gateway?.Damage.FirstOrDefault() is { } damage)
+        {
+            yield return new(HealthCodes.DataLost, "ocpp", $"The OCPP gateway {damage}");
         }
 
         if (_gateway?.CertificateProblem is { } problem)
@@ -67,6 +72,7 @@ internal sealed partial class EmbeddedGateway(
                 GatewayOptions options = new()
                 {
                     ConfigFile = file,
+                    IsEmbedded = true,
                     Listen = listen,
                     Wall = wall,
                     Broker = external?.Address.ToString() ?? broker,

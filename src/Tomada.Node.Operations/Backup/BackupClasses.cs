@@ -34,6 +34,8 @@ public static class BackupClasses
         ("endpoints.json", BackupClass.Excluded),
         ("broker/mosquitto.pid", BackupClass.Excluded),
         ("ocpp/gateway.lock", BackupClass.Excluded),
+        ("ocpp/gateway.host", BackupClass.Excluded),
+        ("ocpp/chargers/*/heard", BackupClass.Excluded),
         ("ocpp/turn", BackupClass.Excluded),
         ("ocpp/orders/*", BackupClass.Excluded),
         ("ocpp/chargers/*/trace", BackupClass.Excluded),
@@ -46,6 +48,7 @@ public static class BackupClasses
         ("last-backup.json", BackupClass.Excluded),
         ("ocpp/local-list.json", BackupClass.Excluded),
         ("revisions/*", BackupClass.Excluded),
+        ("ocpp/revisions/*", BackupClass.Excluded),
 
         // Kept for diagnosis only.
         ("last-import.json", BackupClass.Excluded),

@@ -247,6 +247,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
             files.Copy(name);
         }
 
+        CopyGatewayDatabase(scratch, (step, _, _) => Report(step, 0, 1));
         string? mark = TryMark();
         files.Copy(BackupMarks.FileName);
 
@@ -272,6 +273,26 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
             RequireSpace(scratch);
             progress(step, done, total);
         }
+    }
+
+    private void CopyGatewayDatabase(string scratch, BackupProgress report)
+    {
+        if (!File.Exists(Path.Combine(dataDirectory, GatewayDatabase.Name)))
+        {
+            return;
+        }
+
+        if (GatewayDatabase.IsRemote(dataDirectory, GatewayDatabase.Name))
+        {
+            Warnings.Add(
+                $"{GatewayDatabase.Name} is not in the backup, because its gateway last ran on "
+                + "another machine. It holds the running and unreported OCPP transactions.");
+            return;
+        }
+
+        PrivateFiles.CreateDirectory(Path.Combine(scratch, GatewayDatabase.Folder));
+        using DatabaseSnapshot gateway = new(dataDirectory, [GatewayDatabase.Name]);
+        gateway.CopyTo(scratch, report, omitted: null);
     }
 
     /// <summary>Returns null if the change logs show a rollback, or if no node has started yet.

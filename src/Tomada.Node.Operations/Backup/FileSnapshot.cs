@@ -101,7 +101,7 @@ internal sealed class FileSnapshot(
             file = (FileInfo)file.ResolveLinkTarget(returnFinalTarget: true)!;
         }
 
-        if (!file.Exists || !Includes(path))
+        if (!file.Exists || !Includes(path) || BackupClasses.IsDatabase(path))
         {
             return [];
         }

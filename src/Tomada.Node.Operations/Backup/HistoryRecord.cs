@@ -93,7 +93,7 @@ internal sealed record HistoryRecord(DataHistory Earlier, string Branch = "", lo
     public static DataHistory Ship(SegmentWriter segment, List<ChangeLog> logs)
     {
         DataHistory history = Read(logs.Single(each => each.Name == StoreFile.Name).Connection)
-            .At(logs.Sum(each => each.Written));
+            .At(logs.Where(each => each.Name != GatewayDatabase.Name).Sum(each => each.Written));
         byte[] bytes = new HistoryRecord(history).Bytes;
         segment.Write(ShippedEvent.MetaTable);
         segment.Write(new ShippedEvent.Row([Key, bytes, RowHash.Of(Table, Key, bytes)]));
@@ -114,7 +114,7 @@ internal sealed record HistoryRecord(DataHistory Earlier, string Branch = "", lo
                 DataHistory.Parse(earlier), branch, long.Parse(start, CultureInfo.InvariantCulture))
             : throw new InvalidDataException("The data history has an unknown format.");
 
-    private static long Count(string directory) => ShippedTables.In(directory).Sum(name =>
+    private static long Count(string directory) => ShippedTables.OfNode(directory).Sum(name =>
     {
         string path = Path.Combine(directory, name);
         try

@@ -175,17 +175,19 @@ public sealed class Database : IDisposable
     public SqliteConnection Connect() => SqliteFiles.ConnectWriter(_path, _spec);
 
     /// <summary>Empties the write-ahead log, which holds erased rows and can be large.</summary>
-    public void Checkpoint()
+    /// <returns>False if a reader or a failure prevented it.</returns>
+    public bool Checkpoint()
     {
         using Lock.Scope held = Hold();
         RequireWritable();
         try
         {
-            _writer.Number("PRAGMA wal_checkpoint(TRUNCATE)");
+            return _writer.Number("PRAGMA wal_checkpoint(TRUNCATE)") == 0;
         }
         catch (SqliteException)
         {
             // The data is safe in the log, and SQLite repeats the checkpoint by itself.
+            return false;
         }
     }
 

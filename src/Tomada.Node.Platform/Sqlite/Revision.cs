@@ -64,6 +64,10 @@ internal sealed class Revision : IDisposable
         return new Revision(record);
     }
 
+    /// <summary>Creates the folder for a database's record.</summary>
+    public static void KeepRecordsBeside(string path) =>
+        PrivateFiles.CreateDirectory(Path.GetDirectoryName(RecordOf(path))!);
+
     /// <summary>Deletes a database's record, so that the next file there is accepted.</summary>
     public static void Forget(string path)
     {

@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Net;
 using Tomada.DeviceApi;
 using Tomada.Devices;
+using Tomada.Node.Common.Work;
 using Tomada.Primitives;
 
 namespace Tomada.Ocpp;
@@ -32,6 +33,7 @@ internal sealed class Charger
     private readonly ReportHandler _desk;
     private readonly MessageFile _messages;
     private readonly CardMask _mask = new();
+    private readonly Wakeup _wakeup = new();
     private readonly TaskCompletionSource _ready =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -41,15 +43,18 @@ internal sealed class Charger
     private bool _isThere;
 
     public Charger(
-        ChargerConfig config, CompanyLine company, string folder, GatewayOptions options,
-        IProgress<ChargerEvent> progress)
+        ChargerConfig config, CompanyLine company, string folder, GatewayStore store,
+        GatewayOptions options, IProgress<ChargerEvent> progress)
     {
         _company = company;
-        _parts = new ChargerParts(config, folder, options, new MaskedEvents(_mask, progress));
-        ChargerClock clock = new(folder, options.Wall, options.Patience.LiveFor);
+        _parts =
+            new ChargerParts(config, folder, store, options, new MaskedEvents(_mask, progress));
+        ChargerClock clock = new(folder, options.Wall, options.Patience.LiveFor, _parts.Odd);
         _connectors = new ConnectorHandler(_parts, clock);
         _transactions = new TransactionHandler(
-            _parts, clock, _connectors, new TransactionStore(folder, _parts.Odd));
+            _parts, clock, _connectors,
+            new TransactionStore(
+                _parts.Records, RestoredNumbers.FirstOf(folder), _parts.DamagedFiles));
         _reservations = new ReservationOrders(_parts);
         _desk = new ReportHandler(_parts, _transactions, _connectors, _reservations, _mask);
         _reservations.Cannot = () => _parts.Profile.Cannot("reservation");
@@ -66,6 +71,9 @@ internal sealed class Charger
     }
 
     public ChargerManager Manager { get; }
+
+    /// <inheritdoc cref="ChargerParts.DamagedFiles"/>
+    public string[] DamagedFiles => _parts.DamagedFiles;
 
     /// <summary>The ledger's, as its station knows it; null until that is there.</summary>
     public LedgerClock? Clock => _ready.Task.IsCompletedSuccessfully ? _parts.Clock : null;
@@ -133,6 +141,7 @@ internal sealed class Charger
             },
             ct).ConfigureAwait(false);
         _parts.Contact.Closed();
+        _wakeup.Set();
         await greeting.ConfigureAwait(false);
         _parts.Progress.Report(new ChargerEvent.Gone(Config.Id));
     }
@@ -174,6 +183,7 @@ internal sealed class Charger
                     Wall = Wall,
                 },
                 Evses = [.. Config.Evses.Select(each => new StationEvse(each.Id, each.PowerMaxW))],
+                Records = _parts.Records,
                 Plugs = evse => plugs[evse],
                 Remote = new(
                     start => _parts.Starts.InviteAsync(EvseOf(start.Evse), start),
@@ -230,9 +240,9 @@ internal sealed class Charger
     /// </summary>
     private async Task WatchAsync(Station station, CancellationToken ct)
     {
-        using PeriodicTimer timer = new(OcppLimits.WatchInterval, Wall);
-        do
+        while (true)
         {
+            Task pause = Task.Delay(OcppLimits.WatchInterval, Wall, ct);
             TimeSpan silent = Wall.GetElapsedTime(Interlocked.Read(ref _heardAt));
             bool isHeard =
                 Interlocked.Read(ref _heardAt) != 0 && silent < _parts.Patience.SilenceMax;
@@ -257,9 +267,31 @@ internal sealed class Charger
 
             Attempt(Manager.Look);
             Attempt(_transactions.Look);
-            Attempt(_messages.Look);
+            await pause.ConfigureAwait(false);
+            await _wakeup.WaitAsync(FindDue(station, isHeard), Wall, ct).ConfigureAwait(false);
         }
-        while (await timer.WaitForNextTickAsync(ct).ConfigureAwait(false));
+    }
+
+    /// <summary>An idle station needs no check before its next message, or its silence.</summary>
+    private Due FindDue(Station station, bool isHeard)
+    {
+        if (_transactions.HasTimeouts || Manager.HasTimeouts)
+        {
+            return Due.Now;
+        }
+
+        if (!isHeard)
+        {
+            return _isThere || !station.IsDelivered ? Due.Now : Due.In(OcppLimits.IdleWatchMax);
+        }
+
+        TimeSpan silent = Wall.GetElapsedTime(Interlocked.Read(ref _heardAt));
+        TimeSpan[] limits =
+        [
+            _parts.Patience.SilenceAsked - silent, _parts.Patience.SilenceMax - silent,
+            OcppLimits.IdleWatchMax,
+        ];
+        return Due.In(limits.Min());
     }
 
     /// <summary>Runs periodic work. After a failure, such as a full disk, the next tick retries.
@@ -273,6 +305,7 @@ internal sealed class Charger
         catch (Exception failed) when (!_parts.Stopping.IsCancellationRequested)
         {
             _parts.Warn($"a periodic check failed and will be repeated: {failed.Message}");
+            _wakeup.Set();
         }
     }
 
@@ -292,6 +325,7 @@ internal sealed class Charger
             _parts.Contact.Heard();
         }
 
+        _wakeup.Set();
         Keep(isFromCharger, message);
         if (_isTraced)
         {
@@ -317,6 +351,7 @@ internal sealed class Charger
     {
         Interlocked.Exchange(ref _heardAt, Wall.GetTimestamp());
         _connectors.SetSilent(false);
+        _wakeup.Set();
     }
 
     /// <summary>What the station tells, and what the charger must be told because of it.</summary>
@@ -337,6 +372,8 @@ internal sealed class Charger
             default:
                 break;
         }
+
+        _wakeup.Set();
     }
 
     private ChargerEvse EvseOf(EvseId id) => Config.Evses.First(each => each.Id == id);

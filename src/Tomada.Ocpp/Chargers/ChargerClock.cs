@@ -30,12 +30,14 @@ internal sealed class ChargerClock
     /// <param name="folder">The charger's.</param>
     /// <param name="wall">The gateway's clock.</param>
     /// <param name="liveFor">What is older was kept.</param>
-    public ChargerClock(string folder, TimeProvider wall, TimeSpan liveFor)
+    /// <param name="warn">Logs a damaged file.</param>
+    public ChargerClock(
+        string folder, TimeProvider wall, TimeSpan liveFor, Action<string>? warn = null)
     {
         _wall = wall;
         _liveFor = liveFor;
         _path = Path.Combine(folder, "clock.json");
-        long behindMs = JsonFile.Read(_path, ChargerJson.Default.KeptClock)?.BehindMs ?? 0;
+        long behindMs = JsonFile.Read(_path, ChargerJson.Default.KeptClock, warn)?.BehindMs ?? 0;
         _behind = _kept = TimeSpan.FromMilliseconds(behindMs, 0);
     }
 

@@ -19,10 +19,11 @@ internal sealed class ChargerParts
 
     /// <param name="config">Of the charger.</param>
     /// <param name="folder">Its own; created when missing.</param>
+    /// <param name="store">The gateway's database.</param>
     /// <param name="options">Of its gateway.</param>
     /// <param name="progress">Told what happens; from any thread.</param>
     public ChargerParts(
-        ChargerConfig config, string folder, GatewayOptions options,
+        ChargerConfig config, string folder, GatewayStore store, GatewayOptions options,
         IProgress<ChargerEvent> progress)
     {
         Config = config;
@@ -32,6 +33,9 @@ internal sealed class ChargerParts
         Progress = progress;
         Directory.CreateDirectory(folder);
         MakePrivate(folder);
+        Records = new ChargerRecords(store, config.Station);
+        DamagedFiles = new ReleasedFiles(folder, Records).Move();
+        Array.ForEach(DamagedFiles, path => Odd(ReleasedFiles.Explain(path)));
         Profile = new ChargerProfile(this);
         Contact = new ChargerContact(Wall);
         Starts = new StartOrders(this);
@@ -44,6 +48,11 @@ internal sealed class ChargerParts
     public ChargerProfile Profile { get; }
 
     public string Folder { get; }
+
+    public ChargerRecords Records { get; }
+
+    /// <summary>The files of an earlier release that could not be read.</summary>
+    public string[] DamagedFiles { get; }
 
     public TimeProvider Wall { get; }
 
@@ -129,7 +138,7 @@ internal sealed class ChargerParts
         return line.Link.CallAsync(told.Action, told.Payload, patience);
     }
 
-    /// <summary>The files of a running transaction contain its card ID or its secret.</summary>
+    /// <summary>The folder holds the station's key and the secrets of reservations.</summary>
     private void MakePrivate(string folder)
     {
         try

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Microsoft.Win32.SafeHandles;
 using Tomada.Common;
 
 namespace Tomada.Ocpp;
@@ -12,7 +13,7 @@ internal sealed class ChargerProfile(ChargerParts parts)
     private const int ShownDigitsMax = 4;
 
     private readonly Lock _gate = new();
-    private volatile ChargerSeen _seen = ChargerSeen.Read(parts.Folder)
+    private volatile ChargerSeen _seen = ChargerSeen.Read(parts.Folder, parts.Odd)
         ?? new ChargerSeen(string.Empty, string.Empty, string.Empty, default, [])
         {
             // A file that a power cut has emptied must not cost a station its profiles.
@@ -116,9 +117,27 @@ internal sealed class ChargerProfile(ChargerParts parts)
     /// <summary>Records the time of the last message, at most once a minute.</summary>
     public void Heard()
     {
-        if (Now - _seen.HeardAt > ChargerSeen.HeardStep)
+        DateTimeOffset now = Now;
+        if (now - _seen.HeardAt <= ChargerSeen.HeardStep)
         {
-            Change(seen => seen with { HeardAt = Now });
+            return;
+        }
+
+        lock (_gate)
+        {
+            _seen = _seen with { HeardAt = now };
+        }
+
+        string path = Path.Combine(parts.Folder, ChargerSeen.HeardFileName);
+        try
+        {
+            using SafeFileHandle file =
+                File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
+            File.SetLastWriteTimeUtc(file, now.UtcDateTime);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            parts.Odd($"cannot write {path}: {failure.Message}");
         }
     }
 

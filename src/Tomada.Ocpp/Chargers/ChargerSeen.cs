@@ -35,12 +35,23 @@ public sealed record ChargerSeen(
     /// <summary>The file's name in the station's folder.</summary>
     public const string FileName = "seen.json";
 
+    /// <summary>An empty file whose time is that of the last message. Setting that time is cheap,
+    /// and no standby copies it.</summary>
+    internal const string HeardFileName = "heard";
+
     /// <summary>How often <see cref="HeardAt"/> is updated.</summary>
     internal static TimeSpan HeardStep { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Reads the record. Returns null for a station that has never connected.</summary>
-    public static ChargerSeen? Read(string folder) =>
-        JsonFile.Read(Path.Combine(folder, FileName), ChargerJson.Default.ChargerSeen);
+    public static ChargerSeen? Read(string folder, Action<string>? warn = null)
+    {
+        ChargerSeen? seen =
+            JsonFile.Read(Path.Combine(folder, FileName), ChargerJson.Default.ChargerSeen, warn);
+        FileInfo heard = new(Path.Combine(folder, HeardFileName));
+        return heard.Exists && heard.LastWriteTimeUtc > seen?.HeardAt
+            ? seen with { HeardAt = heard.LastWriteTimeUtc }
+            : seen;
+    }
 
     /// <summary>Also checks the last message, because a killed gateway writes nothing.</summary>
     public bool IsOnline(DateTimeOffset now) =>

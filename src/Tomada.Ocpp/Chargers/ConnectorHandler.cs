@@ -23,6 +23,9 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
     /// <summary>Called with the connector number after a status applies, outside locks.</summary>
     public Action<int> Changed { get; set; } = _ => { };
 
+    /// <summary>Whether a queued status waits to apply.</summary>
+    public bool HasTimeouts => _queued.Count > 0;
+
     /// <summary>Every connector that has reported a status, in order.</summary>
     public ConnectorStatusAt[] All
     {

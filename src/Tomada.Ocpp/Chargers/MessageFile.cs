@@ -20,7 +20,6 @@ public sealed class MessageFile(string folder, TimeProvider wall, CardMask? mask
     private readonly string _folder = Path.Combine(folder, "messages");
     private readonly string _trace = Path.Combine(folder, "trace");
     private readonly CardMask _mask = mask ?? new CardMask();
-    private volatile bool _isTraced;
 
     /// <summary>The file of today.</summary>
     public string Today => PathOf(wall.GetUtcNow().UtcDateTime);
@@ -33,15 +32,11 @@ public sealed class MessageFile(string folder, TimeProvider wall, CardMask? mask
         File.SetLastWriteTimeUtc(_trace, wall.GetUtcNow().UtcDateTime);
     }
 
-    /// <summary>Whether anybody traces is looked at now and then.</summary>
-    internal void Look() => _isTraced = File.Exists(_trace)
-        && wall.GetUtcNow() - File.GetLastWriteTimeUtc(_trace) < OcppLimits.TraceMax;
-
     /// <summary>Keeps a message that a transaction depends on.</summary>
     /// <exception cref="IOException">The disk is full or failing.</exception>
     internal void Keep(bool isFromCharger, byte[] message)
     {
-        if (!_isTraced && !IsEvidence(message))
+        if (!IsEvidence(message) && !IsTraced())
         {
             // Masking remembers the card, which a later error text may quote.
             _ = message.AsSpan().IndexOf("\"Authorize\""u8) < 0 ? null : _mask.Message(message);
@@ -80,6 +75,9 @@ public sealed class MessageFile(string folder, TimeProvider wall, CardMask? mask
             || beginning.IndexOf("\"BootNotification\""u8) >= 0
             || beginning.IndexOf("MeterValues\""u8) >= 0;
     }
+
+    private bool IsTraced() => new FileInfo(_trace) is { Exists: true } trace
+        && wall.GetUtcNow() - trace.LastWriteTimeUtc < OcppLimits.TraceMax;
 
     private void DeleteOld()
     {

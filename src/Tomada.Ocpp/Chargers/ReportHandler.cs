@@ -24,6 +24,11 @@ internal sealed class ReportHandler(
         {
             if (await version.AnswerAsync(call, this).ConfigureAwait(false) is { } answer)
             {
+                if (call.Action is "MeterValues" or "TransactionEvent")
+                {
+                    await transactions.SyncAsync().ConfigureAwait(false);
+                }
+
                 return OcppMessages.Result(call.Id, answer);
             }
         }

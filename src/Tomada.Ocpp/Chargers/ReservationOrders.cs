@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Ocpp;
@@ -16,9 +15,10 @@ internal sealed record HeldReservation(string Evse, int Number, string Leg);
 /// </summary>
 internal sealed class ReservationOrders(ChargerParts parts)
 {
-    private readonly string _path = Path.Combine(parts.Folder, "held.json");
-    private readonly List<HeldReservation> _held = [.. JsonFile.Read(
-        Path.Combine(parts.Folder, "held.json"), ChargerJson.Default.HeldReservationArray) ?? []];
+    public const string RecordName = "held.json";
+
+    private readonly List<HeldReservation> _held =
+        [.. parts.Records.Read(RecordName, ChargerJson.Default.HeldReservationArray)];
 
     private readonly Lock _gate = new();
     private Task _looking = Task.CompletedTask;
@@ -122,6 +122,6 @@ internal sealed class ReservationOrders(ChargerParts parts)
         }
     }
 
-    private void Save() => AtomicFile.WriteSynced(
-        _path, JsonSerializer.Serialize([.. _held], ChargerJson.Default.HeldReservationArray));
+    private void Save() => parts.Records.Write(
+        RecordName, JsonSerializer.Serialize([.. _held], ChargerJson.Default.HeldReservationArray));
 }

@@ -52,13 +52,14 @@ public sealed record PlugAnswer(PlugState State, string Why);
 /// <summary>Requests remote starts, and recognizes the transactions that follow.</summary>
 internal sealed class StartOrders(ChargerParts parts)
 {
+    public const string RecordName = "expected.json";
+
     private static readonly PlugAnswer s_offline =
         new(PlugState.Unreachable, "The charging station is offline. Try again.");
 
     private readonly Lock _gate = new();
-    private readonly string _path = Path.Combine(parts.Folder, "expected.json");
-    private readonly List<ExpectedStart> _expected = [.. JsonFile.Read(
-        Path.Combine(parts.Folder, "expected.json"), ChargerJson.Default.ExpectedStartArray) ?? []];
+    private readonly List<ExpectedStart> _expected =
+        [.. parts.Records.Read(RecordName, ChargerJson.Default.ExpectedStartArray)];
 
     private readonly Dictionary<EvseId, byte[]> _early = [];
     private TaskCompletionSource _taken = New();
@@ -324,6 +325,7 @@ internal sealed class StartOrders(ChargerParts parts)
         each.Until > parts.Wall.GetUtcNow()
         && string.Equals(each.Tag, tag, StringComparison.OrdinalIgnoreCase);
 
-    private void Save() => AtomicFile.WriteSynced(
-        _path, JsonSerializer.Serialize([.. _expected], ChargerJson.Default.ExpectedStartArray));
+    private void Save() => parts.Records.Write(
+        RecordName,
+        JsonSerializer.Serialize([.. _expected], ChargerJson.Default.ExpectedStartArray));
 }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Tomada.Common;
 
 namespace Tomada.Ocpp;
 
@@ -11,10 +10,12 @@ internal sealed class TransactionEvents(
     ChargerParts parts, ConnectorHandler connectors, TransactionStore store, TransactionFlow flow,
     TransactionStarts starts, TransactionHandler transactions)
 {
-    private const string FileName = "pending.json";
+    public const string RecordName = "pending.json";
 
-    private readonly List<PendingTransaction> _pending = [.. JsonFile.Read(
-        Path.Combine(parts.Folder, FileName), ChargerJson.Default.PendingTransactionArray) ?? []];
+    private readonly List<PendingTransaction> _pending =
+        [.. parts.Records.Read(RecordName, ChargerJson.Default.PendingTransactionArray)];
+
+    public bool HasPending => _pending.Count > 0;
 
     /// <summary>Handles an event, and returns the status of its token if it has one.</summary>
     public async Task<TagAnswer?> HandleAsync(TransactionEvent next)
@@ -325,7 +326,7 @@ internal sealed class TransactionEvents(
         }
     }
 
-    private void Save() => AtomicFile.WriteSynced(
-        Path.Combine(parts.Folder, FileName),
+    private void Save() => parts.Records.Write(
+        RecordName,
         JsonSerializer.Serialize([.. _pending], ChargerJson.Default.PendingTransactionArray));
 }

@@ -265,7 +265,8 @@ internal sealed class TransactionFlow(
                 store.Save(transaction with { IsRefused = true });
                 break;
             case CableKind.Ended:
-                store.Save(transaction.Finished());
+                // After a crash, it is offered again, and the station repeats this line.
+                store.SaveLater(transaction.Finished());
                 _plugs.Remove(plug.Number);
                 Orders.Forget(plug.Number);
                 if (transaction.End is null)

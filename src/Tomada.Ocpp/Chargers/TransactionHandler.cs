@@ -46,7 +46,13 @@ internal sealed class TransactionHandler
     /// <summary>Handles the events of OCPP 2.0.1.</summary>
     public TransactionEvents Events { get; }
 
+    /// <summary>Whether <see cref="Look"/> has a transaction's timeouts to apply.</summary>
+    public bool HasTimeouts => _store.HasActive || Events.HasPending;
+
     private DateTimeOffset Now => _parts.Wall.GetUtcNow();
+
+    /// <summary>Completes when every reading is on disk.</summary>
+    public Task SyncAsync() => _store.SyncAsync();
 
     /// <summary>Searches the transactions that are not done. It takes no lock.</summary>
     public bool Has(Func<OcppTransaction, bool> which) => _store.Active.Any(which);
@@ -57,7 +63,7 @@ internal sealed class TransactionHandler
         string text = Convert.ToHexStringLower(secret);
         lock (_flow.Gate)
         {
-            return _store.All.Any(each => each.Secret == text && each.End?.At < before);
+            return _store.WithSecret(text).Any(each => each.End?.At < before);
         }
     }
 
@@ -233,7 +239,8 @@ internal sealed class TransactionHandler
         Read(open, report.Readings, said);
     });
 
-    /// <summary>Counts readings and saves the transaction. The caller holds the gate.</summary>
+    /// <summary>Counts readings, which <see cref="SyncAsync"/> stores. The caller holds the gate.
+    /// </summary>
     /// <param name="open">The transaction.</param>
     /// <param name="readings">The readings of one message.</param>
     /// <param name="said">The timestamp of that message.</param>
@@ -260,7 +267,7 @@ internal sealed class TransactionHandler
         isNow &= !_parts.Contact.MayBeReplaying(_parts.Patience.QuietMax)
             || TransactionClock.IsSame(Now - (said + open.Clock?.Behind) ?? TimeSpan.Zero);
         (open, DateTimeOffset at) = Step(open, said, readings.LastOrDefault()?.Register, !isLive);
-        open = _store.Save(Count(change?.Invoke(open, at) ?? open, readings, said, at));
+        open = _store.SaveLater(Count(change?.Invoke(open, at) ?? open, readings, said, at));
         if (open is { IsLate: true, Clock.IsGuess: false } && isNow && !_clock.IsLate(at))
         {
             _flow.TakeUp(open);
@@ -274,7 +281,7 @@ internal sealed class TransactionHandler
         lock (_flow.Gate)
         {
             OcppTransaction? transaction = _store.Find(stop.Transaction, isName: false)
-                ?? _store.All.LastOrDefault(each => stop.Key is { } key && each.End?.Key == key)
+                ?? _store.WithStopKey(stop.Key).LastOrDefault()
                 ?? FindOpen(stop.Transaction, null, stop.At, stop);
             if (transaction is null)
             {

@@ -15,9 +15,8 @@ internal sealed class TransactionStarts(
     /// <summary>Returns the transaction that a repeated OCPP 1.6 start has created.</summary>
     public OcppTransaction? Known(StartReport start)
     {
-        string key = KeyOf(start);
-        OcppTransaction? known = store.All.LastOrDefault(each => each.Name is null
-            && each.Key == key && (each.IsDone || each.Tag == start.Tag)
+        OcppTransaction? known = store.WithStartKey(KeyOf(start)).LastOrDefault(each =>
+            each.Name is null && (each.IsDone || each.Tag == start.Tag)
             && (start.At is not null || each.IsOpen));
         return known is null || IsNew(known, start.At, start.Register, start.Tag) ? null : known;
     }

@@ -110,8 +110,8 @@ internal sealed class TransactionWatch(
     {
         bool isQuiet = IsQuietSince(open.HeardAt, parts.Patience.QuietMax);
         if (open.IsLate && isQuiet
-            && store.All.Any(each => !each.IsUnbilledEnergy
-                && each.Evse == open.Evse && each.StartedAt > open.StartedAt))
+            && store.At(open.Evse).Any(
+                each => !each.IsUnbilledEnergy && each.StartedAt > open.StartedAt))
         {
             return "another transaction started at its EVSE";
         }

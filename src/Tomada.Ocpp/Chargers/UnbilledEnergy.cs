@@ -83,7 +83,7 @@ internal sealed class UnbilledEnergy(
     private void Report(
         string key, int connector, string evse, DateTimeOffset from, TransactionEnd end, string why)
     {
-        if (store.All.Any(each => each.Key == key))
+        if (store.WithStartKey(key).Any())
         {
             return;
         }

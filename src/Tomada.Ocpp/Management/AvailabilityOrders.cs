@@ -11,8 +11,8 @@ public sealed record KeptAvailability(int[] ByOperator, int[] ByNode, int[] Unse
 {
     internal const string FileName = "availability.json";
 
-    public static KeptAvailability Read(string folder) =>
-        JsonFile.Read(Path.Combine(folder, FileName), ManagementJson.Default.KeptAvailability)
+    public static KeptAvailability Read(string folder, Action<string>? warn = null) =>
+        JsonFile.Read(Path.Combine(folder, FileName), ManagementJson.Default.KeptAvailability, warn)
             ?? new KeptAvailability([], [], []);
 }
 
@@ -23,9 +23,11 @@ public sealed record KeptAvailability(int[] ByOperator, int[] ByNode, int[] Unse
 internal sealed class AvailabilityOrders(ChargerParts parts)
 {
     private readonly Lock _gate = new();
-    private volatile KeptAvailability _kept = KeptAvailability.Read(parts.Folder);
+    private volatile KeptAvailability _kept = KeptAvailability.Read(parts.Folder, parts.Odd);
     private Task _sending = Task.CompletedTask;
     private long? _sentAt;
+
+    public bool HasUnsent => _kept.Unsent.Length > 0 && parts.IsConnected;
 
     public bool IsOff(int connector) =>
         _kept.ByOperator.Contains(connector) || _kept.ByNode.Contains(connector);

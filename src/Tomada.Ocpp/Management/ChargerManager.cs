@@ -45,6 +45,9 @@ internal sealed class ChargerManager
 
     public PasswordChange Password { get; }
 
+    /// <summary>Whether <see cref="Look"/> may have work before the next message.</summary>
+    public bool HasTimeouts => Connectors.HasTimeouts || Availability.HasUnsent;
+
     private int[] Numbers => [.. _parts.Config.Evses.SelectMany(each => each.Connectors)];
 
     public void Connected(ChargerLine line)

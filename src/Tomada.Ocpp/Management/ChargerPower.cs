@@ -21,8 +21,9 @@ public sealed record PowerState(
     /// <summary>Returns the power at which a station with this maximum counts.</summary>
     public long CountedW(long maxW) => Math.Min(Math.Max(HeldW ?? maxW, MeasuredW ?? 0), maxW);
 
-    public static PowerState Read(string folder) =>
-        JsonFile.Read(Path.Combine(folder, FileName), ManagementJson.Default.PowerState) ?? new();
+    public static PowerState Read(string folder, Action<string>? warn = null) =>
+        JsonFile.Read(Path.Combine(folder, FileName), ManagementJson.Default.PowerState, warn)
+            ?? new();
 }
 
 /// <summary>Sends power limits to one station, and tracks the most that it can draw.</summary>
@@ -42,7 +43,7 @@ internal sealed class ChargerPower(
 
     private readonly Lock _gate = new();
     private readonly Dictionary<int, MeterSample> _samples = [];
-    private volatile PowerState _state = PowerState.Read(parts.Folder);
+    private volatile PowerState _state = PowerState.Read(parts.Folder, parts.Odd);
     private volatile PowerLimit? _limit;
     private MeasuredDraw _draw = DrawOf(PowerState.Read(parts.Folder));
     private long? _repeatedAt;

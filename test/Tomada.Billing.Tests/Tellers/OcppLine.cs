@@ -2,6 +2,7 @@ using System.Net;
 using Tomada.Billing.Tests.Stories;
 using Tomada.Billing.Tests.World;
 using Tomada.DeviceApi;
+using Tomada.Node.Sqlite;
 using Tomada.Ocpp;
 
 namespace Tomada.Billing.Tests.Tellers;
@@ -17,6 +18,7 @@ internal sealed class OcppLine(SimulatedNetwork network, string subprotocol, int
     private readonly List<Task> _running = [];
     private readonly List<string> _failures = [];
     private CancellationTokenSource _stop = null!;
+    private GatewayStore _store = null!;
     private long _connections;
 
     public string Folder { get; } = Path.Combine(network.Folder, $"cp{onlyEvse}");
@@ -42,9 +44,17 @@ internal sealed class OcppLine(SimulatedNetwork network, string subprotocol, int
         };
         GatewayOptions options = new() { ConfigFile = "", Wall = network.Time.Clock };
         _stop = new CancellationTokenSource();
-        Charger = new Charger(config, company, Folder, options, this);
+        Directory.CreateDirectory(Folder);
+        _store = new GatewayStore(Database.Open(Folder, GatewayTables.Spec), TimeSpan.Zero);
+        Charger = new Charger(config, company, Folder, _store, options, this);
         _running.Add(Charger.RunAsync(_stop.Token));
     }
+
+    /// <summary>Reads the session IDs of the transactions on disk. It causes no write.</summary>
+    public List<string> ReadSessions() => _store.Read(change: 0, db => db.Select(
+        "SELECT text ->> 'session' FROM records WHERE name GLOB 'transactions/*' "
+        + "UNION SELECT json ->> 'session' FROM finished_transactions",
+        row => row.GetString(0)));
 
     public void Connect(MemorySocket socket) => _running.Add(Charger.ServeAsync(
         new OcppSocket(socket),
@@ -62,13 +72,14 @@ internal sealed class OcppLine(SimulatedNetwork network, string subprotocol, int
         }
     }
 
-    /// <summary>Stops the gateway. It can then be started again.</summary>
+    /// <summary>Stops the gateway as a crash does, so every change that waits is lost.</summary>
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
         Task all = Task.WhenAll(_running);
         await all.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _running.Clear();
+        _store.Dispose();
         _stop.Dispose();
         Assert.Null(all.Exception);
         Assert.Empty(_failures);

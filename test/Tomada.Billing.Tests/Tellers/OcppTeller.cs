@@ -17,7 +17,6 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
     private readonly OcppLine _line = new(network, subprotocol);
     private readonly string[] _statuses = [.. Enumerable.Repeat("Available", Story.Evses + 1)];
     private readonly long[] _registers = [.. Enumerable.Repeat(100_000L, Story.Evses + 1)];
-    private readonly HashSet<string> _files = [];
     private readonly Dictionary<string, int> _origins = [];
     private MemorySocket _socket = null!;
     private DateTimeOffset _sentAt;
@@ -163,16 +162,8 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
         TrueSession session, string action, JsonObject payload)
     {
         JsonNode? result = await CallAsync(action, payload);
-        string folder = Path.Combine(_line.Folder, "transactions");
-        foreach (string path in Directory.GetFiles(folder, "*.json").Where(_files.Add))
-        {
-            _origins.Add(ReadSessionId(path), session.Number);
-        }
-
+        _line.ReadSessions().ForEach(id => _origins.TryAdd(id, session.Number));
         return result;
-
-        static string ReadSessionId(string path) =>
-            $"{JsonNode.Parse(File.ReadAllText(path))!["session"]}";
     }
 
     protected abstract JsonObject DescribeCard(string card);

@@ -51,7 +51,8 @@ public sealed class DatabaseTests : IDisposable
 
     public static TheoryData<string> Files =>
     [
-        .. Databases.All.Where(each => each.OnFailure != FailurePolicy.Replace)
+        .. Databases.All.Except([GatewayDatabase.Spec])
+            .Where(each => each.OnFailure != FailurePolicy.Replace)
             .Select(each => each.FileName),
     ];
 

@@ -1,18 +1,18 @@
 using System.Collections.Immutable;
-using System.Text;
-using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
 namespace Tomada.Devices;
 
 /// <summary>
-/// A station's ad hoc sessions, one file each. Every change is on disk before the node or the
-/// gateway sees it. A session stays until the node has its final report.
+/// A station's ad hoc sessions, one record each. A start, payer, stop order or end is on disk
+/// before the node or the gateway sees it. A session stays until the node has its final report.
 /// </summary>
 internal sealed class AdHocJournal
 {
-    private readonly string _folder;
+    public const string Folder = "ad-hoc";
+
+    private readonly IStationRecords _stored;
     private readonly PowerSupply _power;
     private readonly int _queueMax;
     private readonly Lock _gate = new();
@@ -25,29 +25,24 @@ internal sealed class AdHocJournal
     private readonly SortedSet<MessageId> _new = [];
     private TaskCompletionSource _changed = Signal.New();
 
-    /// <param name="folder">The station's directory.</param>
+    /// <param name="stored">The station's records.</param>
     /// <param name="power">Nothing is written once it is cut.</param>
     /// <param name="queueMax">The most sessions that may wait for the node.</param>
     public AdHocJournal(
-        string folder, PowerSupply power, int queueMax = ClientLimits.AdHocQueueMax)
+        IStationRecords stored, PowerSupply power, int queueMax = ClientLimits.AdHocQueueMax)
     {
-        _folder = Directory.CreateDirectory(Path.Combine(folder, "ad-hoc")).FullName;
+        _stored = stored;
         _power = power;
         _queueMax = queueMax;
-        foreach (string path in Directory.GetFiles(_folder).Order(StringComparer.Ordinal))
+        foreach ((string name, string text) in stored.ReadAll(Folder))
         {
-            if (!path.EndsWith(".jsonl", StringComparison.Ordinal))
-            {
-                // An interrupted write may have left a card id in a temporary file.
-                File.Delete(path);
-            }
-            else if (AdHocRecord.Parse(File.ReadAllLines(path)) is { } record)
+            if (AdHocRecord.Parse(text) is { } record && name == NameOf(record.Id))
             {
                 Index(record);
             }
             else
             {
-                Unreadable = Unreadable.Add(path);
+                Unreadable = Unreadable.Add(stored.Locate(name));
             }
         }
     }
@@ -64,6 +59,8 @@ internal sealed class AdHocJournal
 
     /// <summary>Completes at the next change.</summary>
     public Task Changed => Read(() => _changed.Task);
+
+    public static string NameOf(MessageId id) => $"{Folder}/{id}.jsonl";
 
     public AdHocRecord? Find(MessageId id) => Read(() => _records.GetValueOrDefault(id));
 
@@ -126,6 +123,21 @@ internal sealed class AdHocJournal
     public Task WhenStopped(MessageId id) =>
         Read(() => _stops.GetValueOrDefault(id)?.Task ?? Task.CompletedTask);
 
+    /// <summary>Reports a gateway's running sessions again. The node does not sync their readings,
+    /// so it may have lost some.</summary>
+    public void RepeatProgress()
+    {
+        lock (_gate)
+        {
+            foreach (AdHocRecord open in Open.Where(each => each.Report.Gateway == true))
+            {
+                Index(open);
+            }
+
+            Notify();
+        }
+    }
+
     /// <summary>Returns the oldest session that has changed since it was last returned.</summary>
     public AdHocRecord? TakeChanged()
     {
@@ -187,8 +199,38 @@ internal sealed class AdHocJournal
             return;
         }
 
-        AtomicFile.Replace(PathOf(record.Id), Encoding.UTF8.GetBytes(record.ToText()));
+        if (IsRepeatable(record))
+        {
+            _stored.WriteLater(NameOf(record.Id), record.ToText());
+        }
+        else
+        {
+            _stored.Write(NameOf(record.Id), record.ToText());
+        }
+
         Index(record);
+        Notify();
+    }
+
+    /// <summary>After a crash, a gateway repeats its readings, and the node its confirmation.
+    /// </summary>
+    private bool IsRepeatable(AdHocRecord changed)
+    {
+        if (!_records.TryGetValue(changed.Id, out AdHocRecord? before))
+        {
+            return false;
+        }
+
+        if (changed.IsEnded)
+        {
+            return before.IsEnded && changed.State.Delivered;
+        }
+
+        return changed.Report.Gateway == true && changed.State == before.State;
+    }
+
+    private void Notify()
+    {
         _changed.SetResult();
         _changed = Signal.New();
     }
@@ -228,9 +270,7 @@ internal sealed class AdHocJournal
         {
             MessageId oldest = kept.Dequeue();
             _records.Remove(oldest);
-            File.Delete(PathOf(oldest));
+            _stored.Delete(NameOf(oldest));
         }
     }
-
-    private string PathOf(MessageId id) => Path.Combine(_folder, $"{id}.jsonl");
 }

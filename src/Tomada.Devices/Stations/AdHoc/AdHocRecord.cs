@@ -18,7 +18,7 @@ internal sealed record AdHocState(
     string? Stop = null,
     bool Delivered = false);
 
-/// <summary>One ad hoc session in a station's journal. Its file has one line for each part.
+/// <summary>One ad hoc session in a station's journal. Its text has one line for each part.
 /// </summary>
 internal sealed record AdHocRecord(AdHocState State, ReportRequest Report)
 {
@@ -36,12 +36,12 @@ internal sealed record AdHocRecord(AdHocState State, ReportRequest Report)
     /// <summary>Whether somebody pays, or may pay once the card is authorized.</summary>
     public bool HasPayer => Report.Authorization is not null || State.Card is not null;
 
-    /// <summary>Returns null if the lines are not a record.</summary>
-    public static AdHocRecord? Parse(string[] lines)
+    /// <summary>Returns null if the text is not a record.</summary>
+    public static AdHocRecord? Parse(string text)
     {
         try
         {
-            return lines is [var first, var second]
+            return text.TrimEnd().Split('\n') is [var first, var second]
                 && JsonSerializer.Deserialize(first, AdHocJson.Default.AdHocState) is { } state
                 && JsonSerializer.Deserialize(second, ReportRequest.Json) is { } report
                 ? new AdHocRecord(state, report)

@@ -241,7 +241,7 @@ internal sealed class AdHocSession(
         Save();
         if (!parts.Power.IsCut)
         {
-            parts.Meter.Write(parts.Meter.Read() + EnergyWh);
+            parts.Meter.Add(EnergyWh);
         }
     }
 }

@@ -66,7 +66,13 @@ internal static class ShippedTables
 
     /// <summary>Lists the shipped databases that a data directory has.</summary>
     public static IEnumerable<string> In(string dataDirectory) =>
-        Files.Where(each => File.Exists(Path.Combine(dataDirectory, each)));
+        Files.Where(each => File.Exists(Path.Combine(dataDirectory, each))
+            && !GatewayDatabase.IsRemote(dataDirectory, each));
+
+    /// <summary>Lists those that only the node changes, and that therefore order its copies. A
+    /// separate gateway keeps writing after a handover.</summary>
+    public static IEnumerable<string> OfNode(string dataDirectory) =>
+        In(dataDirectory).Where(each => each != GatewayDatabase.Name);
 
     /// <summary>Lists the tables of a database that are not shipped.</summary>
     /// <param name="database">Its file name.</param>

@@ -218,7 +218,7 @@ internal sealed class CopySurvey(
         && DirectorySurvey.Read(
             own.Folder,
             _ => $"{HistoryRecord.Inspect(own.Folder)}" == $"{history}"
-                && ShippedTables.In(backup).Intersect(ShippedTables.In(own.Folder))
+                && ShippedTables.OfNode(backup).Intersect(ShippedTables.In(own.Folder))
                     .Any(name => RevisionOf(backup, name) > RevisionOf(own.Folder, name)),
             false);
 
@@ -253,7 +253,7 @@ internal sealed class CopySurvey(
             }
 
             // Revisions order the copies of one start, even if the history does not count changes.
-            long revisions = ShippedTables.In(folder).Sum(name => RevisionOf(folder, name));
+            long revisions = ShippedTables.OfNode(folder).Sum(name => RevisionOf(folder, name));
             DataHistory history = HistoryRecord.Inspect(folder, isBackup: true);
             DataCopy copy = new(
                 CopyKind.Backup, path, IsNewer(folder, history) ? history.Advance("+", 1) : history,
@@ -271,9 +271,10 @@ internal sealed class CopySurvey(
         finally
         {
             // Only the keys and settings are still needed, so one backup at a time takes space.
-            foreach (DatabaseSpec spec in Databases.All.Where(_ => Directory.Exists(folder)))
+            foreach (string database in
+                Databases.All.Select(x => Path.Combine(folder, x.FileName)).Where(File.Exists))
             {
-                File.Delete(Path.Combine(folder, spec.FileName));
+                File.Delete(database);
             }
         }
 

@@ -147,14 +147,16 @@ public sealed class DirectoryRecovery(
             {
                 // With this mark, a start applies the holds even if the command is killed.
                 string path = Path.Combine(_directory, name);
-                PrivateFiles.CreateDirectory(Path.Combine(_directory, Revision.FolderName));
+                Revision.KeepRecordsBeside(path);
                 Revision.NoteDamage(path);
                 if (File.Exists(path) || File.Exists(path + "-wal"))
                 {
                     _movedTo.Add(Salvage.SetAside(_directory, name, "replaced by tomada recover"));
                 }
 
-                AtomicFile.Move(Path.Combine(restoration.Staging, name), path);
+                // The gateway's folder can be a link to another disk.
+                using FileStream staged = File.OpenRead(Path.Combine(restoration.Staging, name));
+                AtomicFile.Replace(path, staged.CopyTo);
             }
         }
 

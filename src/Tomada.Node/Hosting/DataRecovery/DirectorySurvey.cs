@@ -61,7 +61,8 @@ internal sealed class DirectorySurvey(string directory, List<string> findings)
     {
         DirectoryFacts facts = new(DataHistory.Empty)
         {
-            IsEmpty = !Databases.All.Any(x => x.Backup == BackupClass.Essential && Has(x.FileName)),
+            IsEmpty = !Databases.All.Except([GatewayDatabase.Spec])
+                .Any(x => x.Backup == BackupClass.Essential && Has(x.FileName)),
             HasKeys = NodeKeys.AreComplete(directory) && Has(NodeConfig.FileName),
             IsRunning = DataLock.IsHeld(directory),
             IsStandby = RoleFile.Read(directory).Role != PairRole.Active,
@@ -80,7 +81,7 @@ internal sealed class DirectorySurvey(string directory, List<string> findings)
 
         List<string> lost = facts.HasKeys ? [] : [Has(NodeConfig.FileName) ? "keys" : "settings"];
         findings.AddRange(lost.Select(each => $"Its {each} are missing."));
-        foreach (DatabaseSpec spec in Databases.All)
+        foreach (DatabaseSpec spec in Databases.LocalTo(directory))
         {
             progress("Checking the databases", 0, 1);
             bool isEssential = spec.Backup == BackupClass.Essential;

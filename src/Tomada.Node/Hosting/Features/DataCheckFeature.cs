@@ -9,6 +9,7 @@ using Tomada.Node.Control.Staff;
 using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
+using Tomada.Ocpp;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -124,6 +125,11 @@ internal sealed partial class DataCheckFeature(
             holds.Add(new(HoldKind.Cards));
         }
 
+        if (lost.Exists(each => each.Name == GatewayDatabase.Name))
+        {
+            RestoredNumbers.Skip(Path.Combine(store.DataDirectory, GatewayDatabase.Folder), now);
+        }
+
         RestoreRecord record = new(now, DataAt: now, IsComplete: false);
         LocalRestore.Record(store.DataDirectory, store.Database, record, holds);
         StaffRestore.Suspend(store.DataDirectory);
@@ -134,7 +140,8 @@ internal sealed partial class DataCheckFeature(
     /// </summary>
     private void AddChecksums()
     {
-        foreach (DatabaseSpec spec in Databases.All.Where(each => each.HasPageChecksums))
+        foreach (DatabaseSpec spec in
+            Databases.All.Except([GatewayDatabase.Spec]).Where(each => each.HasPageChecksums))
         {
             string path = Path.Combine(store.DataDirectory, spec.FileName);
             try

@@ -1,0 +1,108 @@
+using System.Text;
+using Microsoft.Data.Sqlite;
+using SQLitePCL;
+using Tomada.Common;
+
+namespace Tomada.Node.Sqlite;
+
+/// <summary>
+/// Declares the OCPP gateway's database. It is in the gateway's folder, which several machines can
+/// share. SQLite's write-ahead log works on one machine only, so a file names that machine.
+/// </summary>
+internal static class GatewayDatabase
+{
+    public const string Folder = "ocpp";
+    public const string FileName = "gateway.db";
+    public const string HostFileName = "gateway.host";
+
+    /// <summary>Its path in a data directory.</summary>
+    public const string Name = $"{Folder}/{FileName}";
+
+    private const string BootIdPath = "/proc/sys/kernel/random/boot_id";
+
+    // The name outlasts a reboot, and the boot ID is the same in all containers of a machine.
+    private static readonly string[] s_thisMachine = File.Exists(BootIdPath)
+        ? [Environment.MachineName, File.ReadAllText(BootIdPath).Trim()]
+        : [Environment.MachineName];
+
+    /// <summary>
+    /// It is copied before node.db. A station forgets a session that the node has stored, but
+    /// sending one again does no harm.
+    /// </summary>
+    public static DatabaseSpec Spec { get; } =
+        new(Name, FailurePolicy.Reject, BackupClass.Essential, ShippingOrder: 0)
+        {
+            HasPageChecksums = true,
+            WriterSettings = "PRAGMA secure_delete = ON; PRAGMA journal_size_limit = 8388608;",
+            ReaderSettings = "PRAGMA cache_size = -256;",
+        };
+
+    /// <summary>Returns whether a database belongs to a gateway on another machine. This process
+    /// must then not open it.</summary>
+    public static bool IsRemote(string dataDirectory, string name) =>
+        name == Name && IsRemote(Path.Combine(dataDirectory, Folder));
+
+    /// <inheritdoc cref="IsRemote(string, string)"/>
+    public static bool IsRemote(string gatewayFolder) =>
+        ReadHost(gatewayFolder) is [_, ..] host && !host.Intersect(s_thisMachine).Any();
+
+    /// <summary>Records that the gateway runs on this machine.</summary>
+    /// <param name="gatewayFolder">The gateway's folder.</param>
+    /// <param name="isEmbedded">Whether the gateway runs inside its node.</param>
+    /// <exception cref="IOException">Another machine may still have the database open.</exception>
+    public static void Claim(string gatewayFolder, bool isEmbedded)
+    {
+        string path = Path.Combine(gatewayFolder, HostFileName);
+        string database = Path.Combine(gatewayFolder, FileName);
+        bool mayHaveMoved = File.Exists(path)
+            ? IsRemote(gatewayFolder)
+            : !isEmbedded && IsOnNetwork(gatewayFolder);
+        using SqliteConnection? alone =
+            mayHaveMoved && File.Exists(database) ? OpenAlone(database) : null;
+        if (isEmbedded && new DirectoryInfo(gatewayFolder).LinkTarget is null)
+        {
+            File.Delete(path);
+        }
+        else if (!ReadHost(gatewayFolder).SequenceEqual(s_thisMachine))
+        {
+            AtomicFile.Replace(path, Encoding.UTF8.GetBytes(string.Join('\n', s_thisMachine)));
+        }
+    }
+
+    // DriveInfo rejects the paths of Windows network shares.
+    private static bool IsOnNetwork(string folder) =>
+        folder is ['\\', '\\', ..] || new DriveInfo(folder).DriveType == DriveType.Network;
+
+    private static SqliteConnection OpenAlone(string path)
+    {
+        SqliteConnection? db = null;
+        try
+        {
+            db = SqliteFiles.Connect(path, SqliteOpenMode.ReadWrite);
+            db.DefaultTimeout = 1;
+            db.RunScript("PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT;");
+            return db;
+        }
+        catch (SqliteException failure)
+        {
+            db?.Dispose();
+            throw new IOException(failure.SqliteErrorCode == raw.SQLITE_BUSY
+                ? $"{path} may be open on the gateway's previous machine. Stop the node, start "
+                    + "the gateway, and then start the node again."
+                : $"Cannot open {path}: {failure.Message} {Database.AdviceFor(failure)}");
+        }
+    }
+
+    private static string[] ReadHost(string gatewayFolder)
+    {
+        string path = Path.Combine(gatewayFolder, HostFileName);
+        try
+        {
+            return File.Exists(path) ? File.ReadAllLines(path) : [];
+        }
+        catch (FileNotFoundException)
+        {
+            return [];
+        }
+    }
+}

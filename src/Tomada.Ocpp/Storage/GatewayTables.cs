@@ -1,0 +1,61 @@
+using Tomada.Common;
+using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
+
+namespace Tomada.Ocpp;
+
+/// <summary>Creates and opens the gateway's database.</summary>
+internal static class GatewayTables
+{
+    // The rows that change with each reading are apart from the many that never change.
+    private const string Schema =
+        """
+        CREATE TABLE records (
+            station TEXT NOT NULL, name TEXT NOT NULL, text TEXT NOT NULL,
+            PRIMARY KEY (station, name)) STRICT;
+        CREATE TABLE finished_transactions (
+            station TEXT NOT NULL, number INTEGER NOT NULL, name TEXT, start_key TEXT NOT NULL,
+            json TEXT NOT NULL,
+            PRIMARY KEY (station, number)) STRICT;
+        CREATE INDEX finished_by_key ON finished_transactions (station, start_key, number);
+        CREATE INDEX finished_by_name ON finished_transactions (station, name, number)
+            WHERE name IS NOT NULL;
+        """;
+
+    public static DatabaseSpec Spec { get; } =
+        (GatewayDatabase.Spec with { FileName = GatewayDatabase.FileName }).WithSteps(Schema);
+
+    /// <summary>Opens the database of a gateway that holds its folder's lock.</summary>
+    /// <exception cref="GatewayConfigException">It is damaged, too new or in use.</exception>
+    public static Database Open(string folder, GatewayOptions options, Action<string> warn)
+    {
+        string path = Path.Combine(folder, Spec.FileName);
+        try
+        {
+            GatewayDatabase.Claim(folder, options.IsEmbedded);
+            Revision.KeepRecordsBeside(path);
+            Database database = Database.Open(folder, Spec);
+            try
+            {
+                if (database.Read(db => Revision.IsReplaced(path, db)))
+                {
+                    RestoredNumbers.Skip(folder, options.Wall.GetUtcNow());
+                    warn($"{path} was missing or replaced. The stop of each transaction that it "
+                        + $"lacks is listed for staff. {DatabaseSpec.Advice}");
+                }
+
+                return database;
+            }
+            catch
+            {
+                database.Dispose();
+                throw;
+            }
+        }
+        catch (Exception failure) when (Files.IsFailure(failure)
+            || failure is DataDirectoryException or StoreFailedException)
+        {
+            throw new GatewayConfigException(failure.Message);
+        }
+    }
+}
