@@ -61,6 +61,7 @@ public sealed class Gateway
     private volatile Refusals? _refusals;
     private ImmutableArray<PowerLimit> _powerLimits = [];
     private string? _storeFailure;
+    private string? _reloadFailure;
 
     /// <param name="options">How it runs.</param>
     /// <param name="progress">Told what happens; from any thread.</param>
@@ -157,7 +158,7 @@ public sealed class Gateway
     {
         CancellationToken ct = stop.Token;
         IPEndPoint listen = _options.Listen ?? ParseEndPoint("listen", config.Listen);
-        Follow(config, store);
+        await FollowAsync(config, store).ConfigureAwait(false);
         GatewayCertificate? certificate = config.Tls is { } tls ? new(Folder, tls) : null;
         await using WebApplication app =
             await StartAsync(listen, certificate, ct).ConfigureAwait(false);
@@ -173,10 +174,9 @@ public sealed class Gateway
             while (await timer.WaitForNextTickAsync(ct).ConfigureAwait(false))
             {
                 DateTime now = File.GetLastWriteTimeUtc(_options.ConfigFile);
-                if (now != changed)
+                if (now != changed && await TryReloadAsync(store).ConfigureAwait(false))
                 {
                     changed = now;
-                    FollowIfRight(store);
                 }
 
                 Maintain(store);
@@ -213,12 +213,7 @@ public sealed class Gateway
         }
         catch (IOException failure)
         {
-            if (failure.Message != _storeFailure)
-            {
-                Warn(failure.Message);
-            }
-
-            _storeFailure = failure.Message;
+            WarnOnce(ref _storeFailure, failure.Message);
         }
     }
 
@@ -297,27 +292,39 @@ public sealed class Gateway
 
     private void Warn(string why) => Progress.Report(new ChargerEvent.Odd(string.Empty, why));
 
-    private void FollowIfRight(GatewayStore store)
+    /// <summary>After a failure, the running stations continue, and the next check tries again.
+    /// </summary>
+    private async Task<bool> TryReloadAsync(GatewayStore store)
     {
         try
         {
-            Follow(Read(_options.ConfigFile), store);
+            await FollowAsync(Read(_options.ConfigFile), store).ConfigureAwait(false);
+            _reloadFailure = null;
+            return true;
         }
         catch (GatewayConfigException wrong)
         {
-            // What ran goes on; the next change may be right.
-            Warn(wrong.Message);
+            WarnOnce(ref _reloadFailure, wrong.Message);
+            return false;
         }
     }
 
-    private void Follow(GatewayConfig config, GatewayStore store)
+    private void WarnOnce(ref string? last, string why)
+    {
+        if (why != last)
+        {
+            Warn(last = why);
+        }
+    }
+
+    private async Task FollowAsync(GatewayConfig config, GatewayStore store)
     {
         CompanyLine company = new(
             config.Company, ParseEndPoint("broker", _options.Broker ?? config.Broker),
             (_options.BrokerAuthority ?? config.BrokerAuthority) is [_, ..] pem
                 ? ReadText(pem)
                 : null);
-        Dictionary<string, Task> ending = new(StringComparer.OrdinalIgnoreCase);
+        List<Task> ending = [];
         ILookup<string, ChargerConfig> wanted = config.Chargers.ToLookup(each => each.Id);
         _powerLimits = config.PowerLimits ?? [];
         _plugs = config.Chargers.SelectMany(x => x.Evses, (x, evse) => (Charger: x.Id, Evse: evse))
@@ -331,21 +338,22 @@ public sealed class Gateway
             }
             else
             {
-                running.Stop.Cancel();
-                ending[id] = running.Work;
                 _chargers.TryRemove(id, out _);
+                await running.Stop.CancelAsync().ConfigureAwait(false);
+                ending.Add(running.Work);
             }
         }
 
+        // A station's records are loaded only after their last user has ended.
+        await Task.WhenAll(ending).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (ChargerConfig each in config.Chargers.Where(one => !_chargers.ContainsKey(one.Id)))
         {
             Stopping.ThrowIfCancellationRequested();
             Charger charger = Load(each, company, store);
             CancellationTokenSource stop =
                 CancellationTokenSource.CreateLinkedTokenSource(Stopping);
-            _chargers[each.Id] = new Running(
-                charger, TextOf(each), stop,
-                RunAsync(charger, ending.GetValueOrDefault(each.Id), stop.Token));
+            _chargers[each.Id] =
+                new Running(charger, TextOf(each), stop, charger.RunAsync(stop.Token));
         }
     }
 
@@ -360,14 +368,6 @@ public sealed class Gateway
         {
             throw new GatewayConfigException($"cannot load {config.Id}: {failure.Message}");
         }
-    }
-
-    /// <summary>A charger's folder has one user: the one before ends first.</summary>
-    private static async Task RunAsync(Charger charger, Task? before, CancellationToken ct)
-    {
-        await (before ?? Task.CompletedTask)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await charger.RunAsync(ct).ConfigureAwait(false);
     }
 
     /// <summary>Returns the settings whose change disconnects the charging station.</summary>

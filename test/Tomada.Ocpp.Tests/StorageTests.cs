@@ -110,6 +110,16 @@ public sealed class StorageTests : IDisposable
     }
 
     [Fact]
+    public void A_transaction_stays_lost_after_a_second_restore()
+    {
+        new TransactionStore(Records, first: 1_000, []).Save(Transaction(1_000));
+
+        TransactionStore restored = new(Records, first: 2_000, []);
+
+        Assert.Equal((true, false), (restored.IsLost("57"), restored.IsLost("-1")));
+    }
+
+    [Fact]
     public void Files_that_a_crash_brings_back_do_not_replace_their_newer_rows()
     {
         WriteFiles();
@@ -147,6 +157,7 @@ public sealed class StorageTests : IDisposable
             "held.json",
         ];
         string[] paths = Array.ConvertAll(names, name => Write(name, text));
+        Write("transactions/.DS_Store", text);
 
         string[] damaged = new ReleasedFiles(_folder.Path, Records).Move();
 

@@ -67,7 +67,7 @@ public sealed class CardKillTests : IAsyncDisposable
                 (string)each["evse"]!, (long)each["energyWh"]!, (long)each["total"]!["amount"]!))
                 .Order());
         await _network.OneRootAsync(Stop);
-        AssertNoCardIdInLogs();
+        await AssertNoCardIdInLogsAsync();
     }
 
     private static string CardOf(int number) => $"04C0FFEE{number:X6}";
@@ -200,18 +200,21 @@ public sealed class CardKillTests : IAsyncDisposable
     }
 
     /// <summary>Only the card lists may contain a card ID once every session is over.</summary>
-    private void AssertNoCardIdInLogs()
+    private async Task AssertNoCardIdInLogsAsync()
     {
         string prefix = CardOf(0)[..8];
         Assert.DoesNotContain(prefix, _gateway!.Output, StringComparison.OrdinalIgnoreCase);
         foreach (Company company in _network.All)
         {
             Assert.DoesNotContain(prefix, company.Node.Output, StringComparison.OrdinalIgnoreCase);
-            Assert.Empty(
-                from file in Directory.GetFiles(company.Folder, "*", SearchOption.AllDirectories)
-                where !Path.GetFileName(file).StartsWith("cards.db", StringComparison.Ordinal)
-                where Contains(file, prefix)
-                select file);
+
+            // The gateway empties its write-ahead log every few seconds.
+            await Eventually.UntilAsync(
+                () => string.Join(' ', Directory
+                    .GetFiles(company.Folder, "*", SearchOption.AllDirectories)
+                    .Where(file => !file.Contains("cards.db", StringComparison.Ordinal))
+                    .Where(file => Contains(file, prefix))),
+                files => files.Length == 0);
         }
     }
 

@@ -169,7 +169,9 @@ internal sealed class SessionJournal
                 return;
             }
 
-            AppendLine(PathOf(body.Session), body.TxSeq.ToString(CultureInfo.InvariantCulture));
+            // If a power cut loses this mark, the message is only sent again.
+            string mark = body.TxSeq.ToString(CultureInfo.InvariantCulture);
+            AppendLine(PathOf(body.Session), mark, sync: false);
             KeptSession sent = kept with { SentUpTo = body.TxSeq };
             _sessions[body.Session] = sent;
             if (sent.IsDelivered)
@@ -205,15 +207,20 @@ internal sealed class SessionJournal
         }
     }
 
-    private static void AppendLine(string path, string line)
+    private void AppendLine(string path, string line, bool sync = true)
     {
+        // The search for a standby's files looks only at folders whose time has changed.
+        Directory.SetLastWriteTimeUtc(_folder, TimeProvider.System.GetUtcNow().UtcDateTime);
         using FileStream file =
             new(path, FileMode.Append, FileAccess.Write, FileShare.Read, bufferSize: 0);
         long length = file.Length;
         try
         {
             file.Write(System.Text.Encoding.UTF8.GetBytes(line + "\n"));
-            DiskSync.File(file);
+            if (sync)
+            {
+                DiskSync.File(file);
+            }
         }
         catch (IOException) when (file.Length > length)
         {

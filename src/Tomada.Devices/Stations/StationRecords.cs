@@ -35,17 +35,18 @@ public sealed class StationFiles(string stationFolder) : IStationRecords
     public string? Read(string name) =>
         File.Exists(Locate(name)) ? File.ReadAllText(Locate(name)) : null;
 
-    public IReadOnlyList<(string Name, string Text)> ReadAll(string folder)
+    public IReadOnlyList<(string Name, string Text)> ReadAll(string folder) =>
+        [.. List(folder, "*.jsonl").Select(name => (name, File.ReadAllText(Locate(name))))];
+
+    /// <summary>Lists the names in a folder, and creates it if it is missing.</summary>
+    public IEnumerable<string> List(string folder, string pattern)
     {
         DirectoryInfo found = Directory.CreateDirectory(Locate(folder));
 
         // An interrupted write may have left a card ID in a temporary file.
         Array.ForEach(found.GetFiles("*.new"), each => each.Delete());
-        return
-        [
-            .. found.GetFiles().OrderBy(each => each.Name, StringComparer.Ordinal)
-                .Select(each => ($"{folder}/{each.Name}", File.ReadAllText(each.FullName))),
-        ];
+        return found.GetFiles(pattern).Select(each => $"{folder}/{each.Name}")
+            .Order(StringComparer.Ordinal);
     }
 
     public void Write(string name, string text) =>

@@ -73,7 +73,7 @@ internal static class LostFiles
     /// <summary>Lists the files that were deleted or found unusable since the start.</summary>
     public static string[] ListUnusable(string dataDirectory) =>
     [
-        .. from spec in Essential
+        .. from spec in Essential.Intersect(Databases.LocalTo(dataDirectory))
            let path = Path.Combine(dataDirectory, spec.FileName)
            where Revision.IsDamaged(path) || (!File.Exists(path) && Revision.IsExpected(path))
            select spec.FileName,
@@ -105,6 +105,13 @@ internal static class LostFiles
             // The mark comes first, so that a crash cannot hide that the file has existed.
             Revision.KeepRecordsBeside(path);
             Revision.NoteDamage(path);
+            if (setsAside && spec == GatewayDatabase.Spec && DataLock.IsLocked(
+                Path.Combine(dataDirectory, GatewayDatabase.Folder, "gateway.lock")))
+            {
+                throw UserException.Configuration(
+                    $"{path} is in use. Stop 'tomada ocpp', and run this command again.");
+            }
+
             return setsAside
                 ? $"was malformed ({failure.Message.TrimEnd('.')}), and is now in "
                     + Salvage.SetAside(dataDirectory, spec.FileName, failure.Message)

@@ -62,6 +62,9 @@ public sealed record DatabaseSpec(
     /// <summary>Whether its pages have checksums (<see cref="ChecksumVfs"/>).</summary>
     public bool HasPageChecksums { get; init; }
 
+    /// <summary>Whether its folder receives the temporary files of the whole process.</summary>
+    public bool HoldsTemporaryFiles { get; init; } = true;
+
     /// <summary>The largest file that gets an integrity check when it is opened.</summary>
     public long CheckedBytesMax { get; init; } = NodeLimits.CheckedDatabaseBytesMax;
 

@@ -18,12 +18,12 @@ internal static class GatewayDatabase
     /// <summary>Its path in a data directory.</summary>
     public const string Name = $"{Folder}/{FileName}";
 
-    private const string BootIdPath = "/proc/sys/kernel/random/boot_id";
-
-    // The name outlasts a reboot, and the boot ID is the same in all containers of a machine.
-    private static readonly string[] s_thisMachine = File.Exists(BootIdPath)
-        ? [Environment.MachineName, File.ReadAllText(BootIdPath).Trim()]
-        : [Environment.MachineName];
+    // The first line outlasts a reboot, and the second is the same in all containers of a machine.
+    private static readonly string[] s_thisMachine =
+    [
+        string.Join(' ', [Environment.MachineName, .. ReadLines("/etc/machine-id")]),
+        .. ReadLines("/proc/sys/kernel/random/boot_id"),
+    ];
 
     /// <summary>
     /// It is copied before node.db. A station forgets a session that the node has stored, but
@@ -33,7 +33,9 @@ internal static class GatewayDatabase
         new(Name, FailurePolicy.Reject, BackupClass.Essential, ShippingOrder: 0)
         {
             HasPageChecksums = true,
-            WriterSettings = "PRAGMA secure_delete = ON; PRAGMA journal_size_limit = 8388608;",
+            HoldsTemporaryFiles = false,
+            WriterSettings = "PRAGMA secure_delete = ON; PRAGMA temp_store = MEMORY; "
+                + "PRAGMA journal_size_limit = 8388608;",
             ReaderSettings = "PRAGMA cache_size = -256;",
         };
 
@@ -93,9 +95,11 @@ internal static class GatewayDatabase
         }
     }
 
-    private static string[] ReadHost(string gatewayFolder)
+    private static string[] ReadHost(string gatewayFolder) =>
+        ReadLines(Path.Combine(gatewayFolder, HostFileName));
+
+    private static string[] ReadLines(string path)
     {
-        string path = Path.Combine(gatewayFolder, HostFileName);
         try
         {
             return File.Exists(path) ? File.ReadAllLines(path) : [];

@@ -17,7 +17,11 @@ internal static class SqliteFiles
         SqliteConnection db = ConnectWriter(path, spec);
         try
         {
-            KeepTemporaryFilesIn(dataDirectory, db);
+            if (spec.HoldsTemporaryFiles)
+            {
+                KeepTemporaryFilesIn(dataDirectory, db);
+            }
+
             string? why = new FileInfo(path).Length <= spec.CheckedBytesMax ? WhyMalformed(db)
                 : spec.UncheckedTables is { } skipped ? WhyMalformed(db, skipped)
                 : null;

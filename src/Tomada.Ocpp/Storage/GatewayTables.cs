@@ -39,6 +39,8 @@ internal static class GatewayTables
             {
                 if (database.Read(db => Revision.IsReplaced(path, db)))
                 {
+                    // The mark keeps a running node from replacing its copies with this file.
+                    Revision.NoteDamage(path);
                     RestoredNumbers.Skip(folder, options.Wall.GetUtcNow());
                     warn($"{path} was missing or replaced. The stop of each transaction that it "
                         + $"lacks is listed for staff. {DatabaseSpec.Advice}");

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.Data.Sqlite;
+using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Ocpp;
@@ -29,8 +30,8 @@ internal sealed class ReleasedFiles(string folder, ChargerRecords records)
             [TransactionRows.Folder, AdHocJournal.Folder], x => Directory.Exists(_files.Locate(x)));
         (string Path, Action<SqliteConnection>? Store)[] all =
         [
-            .. folders.SelectMany(_files.ReadAll).Concat(ReadSingleFiles())
-                .Select(each => (_files.Locate(each.Name), Convert(each.Name, each.Text))),
+            .. folders.SelectMany(ListFolder).Concat(ListSingleFiles())
+                .Select(name => (_files.Locate(name), Convert(name))),
         ];
         var intact = Array.FindAll(all, each => each.Store is not null);
         if (intact.Length > 0)
@@ -79,19 +80,23 @@ internal sealed class ReleasedFiles(string folder, ChargerRecords records)
         return old.IsDone ? upgraded.Finished() : upgraded;
     }
 
-    private IEnumerable<(string Name, string Text)> ReadSingleFiles() =>
+    private IEnumerable<string> ListFolder(string name) =>
+        _files.List(name, name == TransactionRows.Folder ? "*.json" : "*.jsonl");
+
+    private IEnumerable<string> ListSingleFiles() =>
         from path in Directory.GetFiles(folder)
         let name = Path.GetFileName(path)
         where IsMeter(name) || name
             is StartOrders.RecordName or TransactionEvents.RecordName
             or ReservationOrders.RecordName
-        select (name, File.ReadAllText(path));
+        select name;
 
     /// <summary>Returns null for a damaged file.</summary>
-    private Action<SqliteConnection>? Convert(string name, string text)
+    private Action<SqliteConnection>? Convert(string name)
     {
         try
         {
+            string text = File.ReadAllText(_files.Locate(name));
             if (!name.StartsWith(TransactionRows.Folder, StringComparison.Ordinal))
             {
                 return IsIntact(name, text)
@@ -104,7 +109,7 @@ internal sealed class ReleasedFiles(string folder, ChargerRecords records)
                 ? db => Store(db, transaction)
                 : null;
         }
-        catch (JsonException)
+        catch (Exception failure) when (failure is JsonException || Files.IsFailure(failure))
         {
             return null;
         }

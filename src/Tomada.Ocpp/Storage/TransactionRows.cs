@@ -57,9 +57,8 @@ internal sealed class TransactionRows(ChargerRecords records)
             ? Parse(json)
             : Finished(db, "number = ?2", number).SingleOrDefault();
 
-    /// <summary>Returns the highest finished number below a limit, or 0.</summary>
-    public int LastBelow(SqliteConnection db, int limit) => (int)db.Number(
-        "SELECT ifnull(max(number), 0) FROM finished_transactions "
-        + "WHERE station = ?1 AND number < ?2",
-        records.Station, limit);
+    /// <summary>Returns the highest finished number, or 0.</summary>
+    public int Last(SqliteConnection db) => (int)db.Number(
+        "SELECT ifnull(max(number), 0) FROM finished_transactions WHERE station = ?1",
+        records.Station);
 }

@@ -13,7 +13,6 @@ internal sealed class TransactionStore
     private readonly ChargerRecords _records;
     private readonly TransactionRows _rows;
     private readonly int _first;
-    private readonly int _lastBeforeFirst;
     private readonly int[] _damaged;
     private volatile ImmutableSortedDictionary<int, OcppTransaction> _active;
     private int _last;
@@ -34,8 +33,7 @@ internal sealed class TransactionStore
         _active = records.ReadAll(TransactionRows.Folder)
             .Select(each => TransactionRows.Parse(each.Text))
             .ToImmutableSortedDictionary(each => each.Number, each => each);
-        _lastBeforeFirst = LastBelow(first);
-        _last = _damaged.Append(LastBelow(int.MaxValue)).Max();
+        _last = _damaged.Concat(_active.Keys).Append(records.Store.Read(0, _rows.Last)).Max();
     }
 
     /// <summary>A snapshot of those that are not done, the oldest first.</summary>
@@ -79,7 +77,7 @@ internal sealed class TransactionStore
     public IEnumerable<OcppTransaction> At(string evse) =>
         Search("json ->> '$.evse' = ?2", evse, each => each.Evse == evse);
 
-    /// <summary>Returns whether an ID's file is unreadable, or a recent restore has lost it.
+    /// <summary>Returns whether an unknown ID has an unreadable file, or precedes a restore.
     /// </summary>
     public bool IsLost(string? id) =>
         ParseNumber(id) is { } number && (_damaged.Contains(number) || WasSkipped(number));
@@ -111,12 +109,8 @@ internal sealed class TransactionStore
     private static int? ParseNumber(string? text) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out int number) ? number : null;
 
-    private bool WasSkipped(int number) => number < _first && number > _lastBeforeFirst
-        && NextNumber - _first < OcppLimits.TransactionsKept;
-
-    private int LastBelow(int limit) => Math.Max(
-        _active.Keys.LastOrDefault(each => each < limit),
-        _records.Store.Read(_finished, db => _rows.LastBelow(db, limit)));
+    private bool WasSkipped(int number) =>
+        number > 0 && number < _first && NextNumber - _first < OcppLimits.TransactionsKept;
 
     private OcppTransaction? Find(int number) => _active.GetValueOrDefault(number)
         ?? _records.Store.Read(_finished, db => _rows.Find(db, number));
