@@ -23,6 +23,7 @@ internal sealed class OcppCharger : IAsyncDisposable
     private readonly ClientWebSocket _socket = new();
     private readonly Channel<JsonNode> _responses = Channel.CreateUnbounded<JsonNode>();
     private readonly SemaphoreSlim _sending = new(1);
+    private readonly SemaphoreSlim _calling = new(1);
     private Task _reading = Task.CompletedTask;
     private int _calls;
 
@@ -152,8 +153,19 @@ internal sealed class OcppCharger : IAsyncDisposable
     /// <summary>Sends a request and returns the payload of its response.</summary>
     public async Task<JsonNode> CallAsync(string action, JsonNode payload, CancellationToken stop)
     {
-        await SendAsync([Call, $"{++_calls}", action, payload], stop);
-        JsonNode response = await _responses.Reader.ReadAsync(stop);
+        // OCPP allows one open request.
+        await _calling.WaitAsync(stop);
+        JsonNode response;
+        try
+        {
+            await SendAsync([Call, $"{++_calls}", action, payload], stop);
+            response = await _responses.Reader.ReadAsync(stop);
+        }
+        finally
+        {
+            _calling.Release();
+        }
+
         return (int)response[0]! == Result
             ? response[2]!
             : throw new InvalidOperationException($"{action} failed: {response.ToJsonString()}");
@@ -165,6 +177,7 @@ internal sealed class OcppCharger : IAsyncDisposable
         await _reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _socket.Dispose();
         _sending.Dispose();
+        _calling.Dispose();
     }
 
     private async Task SendAsync(JsonArray message, CancellationToken stop)

@@ -1,8 +1,6 @@
 using Tomada.Common;
 using Tomada.Demo.Scenario;
 using Tomada.Devices;
-using Tomada.Ledger;
-using Tomada.Primitives;
 
 namespace Tomada.Lab.Bench;
 
@@ -17,7 +15,6 @@ internal static class AuthorizationBench
     private const int WarmUpSeconds = 10;
     private const int MeasuredSeconds = 20;
     private const int Stations = 25;
-    private const int PowerW = 150_000;
 
     /// <summary>Returns the times of the measured authorizations.</summary>
     public static async Task<Latencies> RunAsync(
@@ -72,37 +69,8 @@ internal static class AuthorizationBench
 
     private static async Task<FleetConfig> PublishAsync(DemoCompany cpo, CancellationToken stop)
     {
-        Latencies decisions = new();
-        TariffId tariff = new(cpo.Id, "dc");
-        LocationId location = new(cpo.Id, "hub");
-        PriceComponent energy = new(TariffDimension.Energy, 2_090_000, 1);
-        await cpo.SubmitAsync(
-            new PutTariff(tariff, new Tariff(Currency.Brl, [new TariffElement([energy])])),
-            decisions,
-            stop);
-        await cpo.SubmitAsync(
-            new PutLocation(location, "Hub", "Road 1", "Town", 0, 0, "America/Maceio"),
-            decisions,
-            stop);
-        List<StationConfig> stations = [];
-        for (int i = 0; i < Stations; i++)
-        {
-            EvseId evse = new(cpo.Id, $"station-{i}");
-            string folder = Directory.CreateDirectory(Path.Combine(cpo.Folder, evse.Name)).FullName;
-            using StationKey key = StationKey.LoadOrCreate(folder);
-            Connector connector = new(1, ConnectorStandard.Iec62196T2Combo, PowerType.Dc, PowerW);
-            await cpo.SubmitAsync(
-                new PutEvse(evse, location, key.Public, [connector], tariff), decisions, stop);
-            Timestamp now = Timestamp.Parse((await cpo.Control.StatusAsync(stop)).LedgerNow);
-            await cpo.SubmitAsync(
-                new SetEvseAvailability(
-                    evse, Availability.Available, now.Plus(TimeSpan.FromDays(1))),
-                decisions,
-                stop);
-            string secret = (await cpo.Control.EnrolAsync("station", evse.Name, stop)).Secret;
-            stations.Add(new StationConfig(evse.Name, secret, folder, [new(evse, PowerW)]));
-        }
-
+        StationConfig[] stations = await BenchStations.PublishAsync(
+            cpo, Stations, name => Path.Combine(cpo.Folder, name), stop);
         string cables = Directory.CreateDirectory(Path.Combine(cpo.Folder, "cables")).FullName;
         return new FleetConfig(cpo.Id, cpo.Endpoints.Mqtt!, cables, [.. stations]);
     }

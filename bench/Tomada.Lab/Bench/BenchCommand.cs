@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
+using Tomada.Lab.Bench.Sessions;
 using Tomada.Node.Roaming.Cards;
 
 namespace Tomada.Lab.Bench;
@@ -14,6 +15,7 @@ internal static class BenchCommand
     {
         Consensus(),
         TripsBench.Create(),
+        SessionsCommand.Create(),
         MetricsBench.Create(),
         StartBench.Create(),
         FollowerBench.Create(),

@@ -72,12 +72,13 @@ internal sealed class BenchReport(
         }
     }
 
-    /// <summary>What is promised or compared.</summary>
-    public static void PrintCriteria(IAnsiConsole console, IReadOnlyList<Criterion> criteria)
+    /// <summary>Prints the figures with a target or a comparison, or all of them.</summary>
+    public static void PrintCriteria(
+        IAnsiConsole console, IReadOnlyList<Criterion> criteria, bool showsAll = false)
     {
         Table table = new Table().AddColumns("", "Tomada", "compared with", "ratio", "limit", "");
         foreach (Criterion each in criteria.Where(
-            each => each.Ratio is not null || each.Limit is not null))
+            each => showsAll || each.Ratio is not null || each.Limit is not null))
         {
             table.AddRow(
                 each.Id, $"{Number(each.Measured)} {each.Unit}", each.Peer ?? "",

@@ -44,7 +44,8 @@ internal static class CardsBench
         (unchecked((ulong)(card + 1) * Shuffle) & ((1UL << 56) - 1))
             .ToString("X14", CultureInfo.InvariantCulture);
 
-    private static async Task ImportAsync(
+    /// <summary>Imports generated cards, and shares them with no member yet.</summary>
+    public static async Task ImportAsync(
         DemoCompany emsp, string file, int cards, CancellationToken stop)
     {
         await File.WriteAllLinesAsync(

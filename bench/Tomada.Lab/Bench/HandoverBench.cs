@@ -1,15 +1,11 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Scenario;
 using Tomada.Ledger;
-using Tomada.Node.Backup;
-using Tomada.Node.Configuration;
 using Tomada.Node.Standby;
 using Tomada.Primitives;
 
@@ -60,19 +56,14 @@ internal static class HandoverBench
 
         // The highest company ID waits longest for its peers.
         DemoCompany company = system.Companies[^1];
-        string[] data = [company.DataDirectory, Path.Combine(folder, "standby")];
-        IPEndPoint[] links = [FreeAddress(), FreeAddress()];
-        await system.RestartAsync(
-            Nodes - 1, () => Pair(data[0], links[0], links[1], config => config), stop);
-        CreateStandby(data[0], data[1], Path.Combine(folder, "backup"));
-        Pair(data[1], links[1], links[0], WithFreePorts);
+        await using BenchStandby standby = new(system, Nodes - 1, folder);
+        await standby.StartAsync(() => { }, stop);
+        string[] data = [company.DataDirectory, standby.DataDirectory];
         using Load load = await Load.StartAsync(system, [0], Submitters, rate, stop);
         List<double> seconds = [];
-        await using ChildProcess second = ChildProcess.Start(
-            Path.Combine(folder, "standby.log"), "node", "--data", data[1]);
         for (int round = 1; round <= rounds; round++)
         {
-            await WaitUntilReadyAsync(data[round % 2], stop);
+            await standby.WaitUntilCurrentAsync(data[round % 2], stop);
             Stopwatch elapsed = Stopwatch.StartNew();
             await StandbyDirectory.PromoteAsync(data[round % 2], new(false, false), stop);
             double serving = elapsed.Elapsed.TotalSeconds;
@@ -88,67 +79,6 @@ internal static class HandoverBench
         return load.Failed == 0
             ? seconds
             : throw UserException.Failed($"{load.Failed} submissions of another company failed.");
-    }
-
-    private static IPEndPoint FreeAddress()
-    {
-        using TcpListener listener = new(IPAddress.Loopback, 0);
-        listener.Start();
-        return (IPEndPoint)listener.LocalEndpoint;
-    }
-
-    private static void Pair(
-        string data, IPEndPoint listen, IPEndPoint partner, Func<NodeConfig, NodeConfig> change)
-    {
-        if (!NodeConfig.TryLoadFile(data, out NodeConfig? config, out string? why))
-        {
-            throw UserException.Configuration(why);
-        }
-
-        StandbyConfig link = new(listen, HostPort.Parse(partner.ToString()));
-        change(config with { Standby = link }).Save(data);
-    }
-
-    private static NodeConfig WithFreePorts(NodeConfig config)
-    {
-        ListenConfig any = new(new IPEndPoint(IPAddress.Loopback, 0));
-        return config with
-        {
-            Peer = any,
-            Http = any,
-            Control = any,
-            Mqtt = config.Mqtt with { Listen = any.Listen },
-        };
-    }
-
-    private static void CreateStandby(string active, string standby, string archive)
-    {
-        BackupProgress silent = (_, _, _) => { };
-        new BackupMaker(active, silent, TimeProvider.System).Run(archive, null);
-        using Restoration restoration = Restoration.Stage(archive, null, standby, false, silent);
-        StandbyDirectory.Install(restoration, standby);
-    }
-
-    private static async Task WaitUntilReadyAsync(string data, CancellationToken stop)
-    {
-        Stopwatch waited = Stopwatch.StartNew();
-        for (string? problem = ""; problem is not null;)
-        {
-            if (waited.Elapsed > TimeSpan.FromMinutes(2))
-            {
-                throw UserException.Failed($"The standby did not become ready. {problem}");
-            }
-
-            await Task.Delay(StandbyLimits.WatchPeriod, stop);
-            try
-            {
-                problem = (await StandbyDirectory.StatusAsync(data, stop)).Problem;
-            }
-            catch (UserException starting)
-            {
-                problem = starting.Message;
-            }
-        }
     }
 
     private static async Task SubmitAsync(

@@ -115,7 +115,8 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
         await load.WaitAsync(options.Window, stop);
         Counters after = await CountAsync(AllNodes, stop);
         double? syncs = options.CountsSyncs
-            ? await SyncCount.PerDecisionAsync(AllNodes.Select(system.ProcessId), load, stop)
+            ? await SyncCount.PerUnitAsync(
+                AllNodes.Select(system.ProcessId), seconds: 2, () => load.Decided, stop)
             : null;
         return Of(name, await load.EndAsync(), before, after, load) with { Syncs = syncs };
     }

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Tomada.Api.Control;
-using Tomada.Common;
 using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 using Tomada.OcpiSimulator;
@@ -12,11 +11,6 @@ internal sealed record OcpiBenchNetwork(
     TomadaSystem System, SimulatedBackend First, SimulatedBackend Second)
 {
     public const int EvsesPerLocation = 10;
-
-    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>A step that takes longer has hung.</summary>
-    private static readonly TimeSpan s_stepMax = TimeSpan.FromMinutes(20);
 
     /// <summary>Starts a backend. The number of EVSEs is rounded down to whole locations.</summary>
     public static Task<SimulatedBackend> StartBackendAsync(
@@ -31,9 +25,16 @@ internal sealed record OcpiBenchNetwork(
     public static int EvsesOf(SimulatedBackend backend) =>
         backend.Cpo.Locations.Count * EvsesPerLocation;
 
+    /// <summary>Neighboring numbers are at different locations.</summary>
+    public static (string Location, string Uid) IdsOf(SimulatedBackend backend, int evse)
+    {
+        (int number, int location) = Math.DivRem(evse, backend.Cpo.Locations.Count);
+        return ($"LOC{location + 1}", $"LOC{location + 1}-{number + 1}");
+    }
+
     /// <summary>Connects a CPO backend, and returns the time until its EVSEs are offered.</summary>
-    public async Task<TimeSpan> PublishAsync(
-        DemoCompany company, SimulatedBackend backend, CancellationToken stop)
+    public static async Task<TimeSpan> PublishAsync(
+        TomadaSystem system, DemoCompany company, SimulatedBackend backend, CancellationToken stop)
     {
         int evses = EvsesOf(backend);
         BenchRun.Say($"{company.Id}: publishing {evses} EVSEs");
@@ -41,7 +42,7 @@ internal sealed record OcpiBenchNetwork(
         await BackendConnection.AddAsync(company, backend, stop);
 
         // The node offers each batch of EVSEs after it has published that batch.
-        await UntilAsync(
+        await system.WaitAsync(
             "the EVSEs to be published",
             async () => (await company.Public.CompanyAsync(company.Id, stop)).Evses == evses
                 && (await company.Public.Transactions(company: company.Id, max: 1)
@@ -56,32 +57,9 @@ internal sealed record OcpiBenchNetwork(
     /// <summary>Waits until an eMSP backend has all locations of a CPO backend.</summary>
     public Task ReceivedAsync(
         DemoCompany company, SimulatedBackend emsp, SimulatedBackend cpo, CancellationToken stop) =>
-        UntilAsync(
+        System.WaitAsync(
             "the locations to reach the other backend",
             async () => emsp.Emsp.Locations.Count == cpo.Cpo.Locations.Count
                 && (await company.Control.OcpiAsync(stop)).Connections[0].Unsent == 0,
             stop);
-
-    /// <summary>Polls until a condition holds.</summary>
-    /// <exception cref="UserException">A node has exited, or the step hangs.</exception>
-    public async Task UntilAsync(string what, Func<Task<bool>> isSo, CancellationToken stop)
-    {
-        long started = Stopwatch.GetTimestamp();
-        using PeriodicTimer timer = new(s_poll);
-        while (!await isSo())
-        {
-            foreach (DemoCompany company in System.Companies)
-            {
-                company.RequireRunning();
-            }
-
-            if (Stopwatch.GetElapsedTime(started) > s_stepMax)
-            {
-                throw UserException.Failed(
-                    $"Waited {s_stepMax.TotalMinutes:0} minutes for {what}. Check the logs.");
-            }
-
-            await timer.WaitForNextTickAsync(stop);
-        }
-    }
 }

@@ -25,7 +25,7 @@ internal sealed class OcpiGrowth(OcpiBenchNetwork network, OcpiBenchOptions opti
     public async Task<List<Criterion>> RunAsync(CancellationToken stop)
     {
         IReadOnlyList<DemoCompany> companies = network.System.Companies;
-        await network.PublishAsync(companies[0], network.First, stop);
+        await OcpiBenchNetwork.PublishAsync(network.System, companies[0], network.First, stop);
         await BackendConnection.AddAsync(companies[1], network.Second, stop);
         await network.ReceivedAsync(companies[1], network.Second, network.First, stop);
 
@@ -77,13 +77,13 @@ internal sealed class OcpiGrowth(OcpiBenchNetwork network, OcpiBenchOptions opti
         for (int wave = from; wave < until; wave++)
         {
             await ForEachEvseAsync(evse => PostAsync(Repeat(models[evse], wave), stop), stop);
-            await network.UntilAsync(
+            await network.System.WaitAsync(
                 "the CDRs to reach the other backend",
                 () => Task.FromResult(network.Second.Emsp.Cdrs.Count >= wave * Evses), stop);
             BenchRun.Say($"sent {(wave + 1) * Evses} CDRs");
         }
 
-        await network.UntilAsync(
+        await network.System.WaitAsync(
             "the last CDRs to reach the other backend",
             () => Task.FromResult(network.Second.Emsp.Cdrs.Count == until * Evses), stop);
         await network.System.DrainAsync(stop);

@@ -19,8 +19,9 @@ internal sealed class OcpiMemory(OcpiBenchNetwork network, OcpiBenchOptions opti
     public async Task<List<Criterion>> RunAsync(CancellationToken stop)
     {
         List<Criterion> criteria = [.. Read("empty", On)];
-        await network.PublishAsync(On, network.First, stop);
-        await network.PublishAsync(network.System.Companies[1], network.Second, stop);
+        await OcpiBenchNetwork.PublishAsync(network.System, On, network.First, stop);
+        await OcpiBenchNetwork.PublishAsync(
+            network.System, network.System.Companies[1], network.Second, stop);
         await network.ReceivedAsync(On, network.First, network.Second, stop);
         await Task.Delay(options.Window, stop);
 

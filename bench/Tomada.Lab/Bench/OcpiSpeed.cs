@@ -45,7 +45,8 @@ internal sealed class OcpiSpeed(OcpiBenchNetwork network, OcpiBenchOptions optio
 
     public async Task<List<Criterion>> RunAsync(CancellationToken stop)
     {
-        double seconds = (await network.PublishAsync(CpoNode, network.First, stop)).TotalSeconds;
+        double seconds = (await OcpiBenchNetwork.PublishAsync(
+            network.System, CpoNode, network.First, stop)).TotalSeconds;
         List<Criterion> criteria =
         [
             new(
@@ -116,7 +117,8 @@ internal sealed class OcpiSpeed(OcpiBenchNetwork network, OcpiBenchOptions optio
             {
                 stop.ThrowIfCancellationRequested();
                 int round = done / 2 % (Evses / clients);
-                (string location, string uid) = IdsOf(client + (round * clients));
+                (string location, string uid) =
+                    OcpiBenchNetwork.IdsOf(network.First, client + (round * clients));
                 await SetAsync(location, uid, "CHARGING");
                 await SetAsync(location, uid, "AVAILABLE");
             }
@@ -135,13 +137,6 @@ internal sealed class OcpiSpeed(OcpiBenchNetwork network, OcpiBenchOptions optio
 
             Require(reply, "a status");
         }
-    }
-
-    /// <summary>Neighboring numbers are at different locations.</summary>
-    private (string Location, string Uid) IdsOf(int evse)
-    {
-        (int number, int location) = Math.DivRem(evse, Cpo.Locations.Count);
-        return ($"LOC{location + 1}", $"LOC{location + 1}-{number + 1}");
     }
 
     private async Task<Criterion[]> RoamAsync(CancellationToken stop)
@@ -201,7 +196,7 @@ internal sealed class OcpiSpeed(OcpiBenchNetwork network, OcpiBenchOptions optio
 
     private async Task DriveAsync(int lane, int lanes, Times measured, CancellationToken stop)
     {
-        (string location, string uid) = IdsOf(lane);
+        (string location, string uid) = OcpiBenchNetwork.IdsOf(network.First, lane);
         string? printed = Cpo.Locations.Find(location).Items("evses")
             .Single(each => each.Text("uid") == uid).Text("evse_id");
         (JsonObject there, JsonObject evse) =

@@ -37,6 +37,12 @@ internal static class ProcessUse
     /// <summary>Of it, what belongs to no file: heaps, stacks and compiled code.</summary>
     public static double OwnMb(int processId) => StatusMb(processId, "RssAnon:");
 
+    /// <summary>What it has passed to write calls, in MB. Sockets use other calls.</summary>
+    public static double WrittenMb(int processId) => (Read($"/proc/{processId}/io") ?? "")
+        .Split('\n')
+        .Where(line => line.StartsWith("wchar:", StringComparison.Ordinal))
+        .Sum(line => Number(line.Split(':')[1])) / 1e6;
+
     private static string[] Threads(int processId)
     {
         try

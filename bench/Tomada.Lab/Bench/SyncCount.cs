@@ -13,18 +13,18 @@ internal static class SyncCount
     private const string Events = "syscalls:sys_enter_fsync,syscalls:sys_enter_fdatasync";
 
     /// <summary>
-    /// Returns the syncs of the processes per decision over two seconds of a running load, or null
-    /// if perf is not installed or may not trace them.
+    /// Counts the syncs of the processes for some seconds, and divides them by the growth of a
+    /// counter. Returns null if perf is not installed or may not trace them.
     /// </summary>
-    public static async Task<double?> PerDecisionAsync(
-        IEnumerable<int> processes, Load load, CancellationToken stop)
+    public static async Task<double?> PerUnitAsync(
+        IEnumerable<int> processes, int seconds, Func<double> counter, CancellationToken stop)
     {
         // perf counts while its command runs, and the command's lines mark that interval.
         ProcessStartInfo start = new(
             "perf",
             [
                 "stat", "-x", ";", "-e", Events, "-p", string.Join(',', processes), "--",
-                "sh", "-c", "echo; sleep 2; echo",
+                "sh", "-c", $"echo; sleep {seconds}; echo",
             ])
         {
             RedirectStandardOutput = true,
@@ -35,11 +35,11 @@ internal static class SyncCount
             using Process perf = Process.Start(start)!;
             Task<string> report = perf.StandardError.ReadToEndAsync(stop);
             await perf.StandardOutput.ReadLineAsync(stop);
-            long before = load.Decided;
+            double before = counter();
             await perf.StandardOutput.ReadLineAsync(stop);
-            long decided = load.Decided - before;
+            double units = counter() - before;
             await perf.WaitForExitAsync(stop);
-            return perf.ExitCode == 0 && decided > 0 ? Sum(await report) / decided : null;
+            return perf.ExitCode == 0 && units > 0 ? Sum(await report) / units : null;
         }
         catch (Win32Exception)
         {

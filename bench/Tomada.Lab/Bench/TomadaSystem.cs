@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using Tomada.Api;
 using Tomada.Api.Control;
@@ -15,6 +16,11 @@ namespace Tomada.Lab.Bench;
 internal sealed class TomadaSystem : IBenchSystem
 {
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_stepPoll = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>A step that takes longer has hung.</summary>
+    private static readonly TimeSpan s_stepMax = TimeSpan.FromMinutes(20);
+
     private readonly DemoCompany[] _companies;
     private LinkRelays? _relays;
 
@@ -30,6 +36,9 @@ internal sealed class TomadaSystem : IBenchSystem
 
     /// <summary>The nodes' program, a .dll or an executable; null for this build.</summary>
     public FileInfo? Program { get; init; }
+
+    /// <summary>Changes the settings of each node, given its index.</summary>
+    public Func<int, NodeConfig, NodeConfig> Configure { get; init; } = (_, config) => config;
 
     /// <summary>The simulated links between the nodes; null connects them directly.</summary>
     public LinkShape? Link { get; init; }
@@ -139,6 +148,29 @@ internal sealed class TomadaSystem : IBenchSystem
             stop);
     }
 
+    /// <summary>Polls until a condition holds.</summary>
+    /// <exception cref="UserException">A node has exited, or the step hangs.</exception>
+    public async Task WaitAsync(string what, Func<Task<bool>> isSo, CancellationToken stop)
+    {
+        long started = Stopwatch.GetTimestamp();
+        using PeriodicTimer timer = new(s_stepPoll);
+        while (!await isSo())
+        {
+            foreach (DemoCompany company in _companies)
+            {
+                company.RequireRunning();
+            }
+
+            if (Stopwatch.GetElapsedTime(started) > s_stepMax)
+            {
+                throw UserException.Failed(
+                    $"Waited {s_stepMax.TotalMinutes:0} minutes for {what}. Check the logs.");
+            }
+
+            await timer.WaitForNextTickAsync(stop);
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         await Task.WhenAll(_companies.Select(company => company.DisposeAsync().AsTask()));
@@ -148,7 +180,7 @@ internal sealed class TomadaSystem : IBenchSystem
     private NodeConfig Route(int node, NodeConfig config)
     {
         NodeConfig relayed = _relays?.Route(node, config) ?? config;
-        return Proxies?.Route(node, relayed) ?? relayed;
+        return Configure(node, Proxies?.Route(node, relayed) ?? relayed);
     }
 
     private IPEndPoint? TargetOf(int node) => Proxies?.AddressOf(node) ?? ListenerOf(node);

@@ -102,7 +102,8 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
         foreach (TripId trip in _drivers.Select(each => each.Confirmed).OfType<TripId>().Take(3))
         {
             long started = Stopwatch.GetTimestamp();
-            while (await StateAsync(trip, stop) is var state && state != TripState.Confirmed)
+            while (await StateAsync(network.Companies[0], trip, stop) is var state
+                && state != TripState.Confirmed)
             {
                 if (Stopwatch.GetElapsedTime(started) > s_checkMax)
                 {
@@ -125,12 +126,13 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
         return ValueTask.CompletedTask;
     }
 
-    /// <summary>As the first company's node tells it, which may be a block behind.</summary>
-    private async Task<TripState?> StateAsync(TripId trip, CancellationToken stop)
+    /// <summary>Reads a trip's state at a node, which may be a block behind.</summary>
+    public static async Task<TripState?> StateAsync(
+        DemoCompany company, TripId trip, CancellationToken stop)
     {
         try
         {
-            return (await network.Companies[0].Public.FindTripAsync(trip, stop))?.State;
+            return (await company.Public.FindTripAsync(trip, stop))?.State;
         }
         catch (UserException)
         {
