@@ -101,10 +101,28 @@ public sealed class BenchTests(OutsideNetwork network)
 
         // The exit code depends on the machine's speed.
         Assert.True(File.Exists(file), ended.ToString());
-        Dictionary<string, double> results =
-            JsonNode.Parse(await File.ReadAllTextAsync(file, stop))!["results"]!.AsArray()
-                .ToDictionary(each => (string)each!["id"]!, each => (double)each!["measured"]!);
+        Dictionary<string, double> results = ReadResults(file);
         Assert.True(results[positive] > 0, ended.ToString());
         Assert.Equal((0, 0), (results[zero], results["ocpi-violations"]));
     }
+
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task A_small_bench_of_whole_sessions_ends_with_the_right_totals()
+    {
+        CheckLevel.RequireLong();
+        string file = Path.Combine(network.NewFolder(), "bench.json");
+        Ended ended = await OutsideProcess.RunAsync(
+            TestContext.Current.CancellationToken, "bench", "sessions", "--rate", "1", "--seconds",
+            "2", "--warmup", "0", "--minute-ms", "50", "--stations", "6", "--aged-transactions",
+            "20", "--aged-sessions", "100", "--json", file);
+
+        Assert.True(ended.ExitCode == 0, ended.ToString());
+        Dictionary<string, double> results = ReadResults(file);
+        Assert.True(results["checked-sessions"] > 1, ended.ToString());
+        Assert.Equal(0, results["wrong-totals"]);
+    }
+
+    private static Dictionary<string, double> ReadResults(string file) =>
+        JsonNode.Parse(File.ReadAllText(file))!["results"]!.AsArray()
+            .ToDictionary(each => (string)each!["id"]!, each => (double)each!["measured"]!);
 }

@@ -21,7 +21,6 @@ internal sealed record BrokerBenchOptions(
 internal sealed class BrokerBench(BrokerBenchOptions options)
 {
     private const double RateMin = 25_000;
-    private const double RatioMin = 0.5;
     private const double RoundTripP50MaxMs = 1;
     private const double RoundTripP99MaxMs = 10;
     private const double DeviceKiBMax = 25;
@@ -112,13 +111,8 @@ internal sealed class BrokerBench(BrokerBenchOptions options)
             $"QoS 1 on disk before PUBACK, {options.Devices} stations, median of rounds");
         if (theirs.Count > 0)
         {
-            double peer = Median(theirs);
-            double ratio = rate / peer;
-            _results.Add(new Criterion(
-                "ingest-ratio", Math.Round(ratio, 3), RatioMin, "", ratio >= RatioMin,
-                "through Mosquitto without persistence", "mosquitto", Math.Round(ratio, 3)));
-            Show(_results[^1]);
-            Add("mosquitto-rate", peer, null, "1/s", true, "median of rounds");
+            // There is no ratio, because Mosquitto neither stores nor delivers these messages.
+            Add("mosquitto-rate", Median(theirs), null, "1/s", true, "median of rounds");
         }
     }
 

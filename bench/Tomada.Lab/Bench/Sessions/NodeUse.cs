@@ -8,6 +8,8 @@ namespace Tomada.Lab.Bench.Sessions;
 /// <param name="kinds">The sessions that share its cost.</param>
 internal sealed class NodeUse(string name, int process, SessionKind[] kinds)
 {
+    private const int AttemptsMax = 5;
+
     private readonly double _cpuBefore = ProcessUse.CpuSeconds(process);
     private readonly double _writtenBefore = ProcessUse.WrittenMb(process);
     private readonly int _process = process;
@@ -35,7 +37,12 @@ internal sealed class NodeUse(string name, int process, SessionKind[] kinds)
     public async Task CountSyncsAsync(int seconds, CancellationToken stop)
     {
         Stopwatch clock = Stopwatch.StartNew();
-        SyncsPerSecond = await SyncCount.PerUnitAsync(
-            [_process], seconds, () => clock.Elapsed.TotalSeconds, stop);
+
+        // perf fails if a thread ends while it attaches.
+        for (int attempt = 0; attempt < AttemptsMax && SyncsPerSecond is null; attempt++)
+        {
+            SyncsPerSecond = await SyncCount.PerUnitAsync(
+                [_process], seconds, () => clock.Elapsed.TotalSeconds, stop);
+        }
     }
 }

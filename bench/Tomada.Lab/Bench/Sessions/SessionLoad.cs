@@ -21,6 +21,7 @@ internal sealed class SessionLoad(SessionsNetwork network, SessionsOptions optio
 
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan s_walk = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_leave = TimeSpan.FromSeconds(3);
 
     /// <summary>A session that takes this much longer than planned has hung.</summary>
     private static readonly TimeSpan s_lateMax = TimeSpan.FromMinutes(5);
@@ -144,6 +145,9 @@ internal sealed class SessionLoad(SessionsNetwork network, SessionsOptions optio
 
         network.Totals.Expect(SessionKind.Reserved, plan.EnergyWh);
         await station.ChargeAsync(code, plan, stop);
+
+        // The window is taken until the session's end is in a block.
+        await Task.Delay(s_leave, stop);
     }
 
     private async Task<TripState?> ReserveAsync(EvseId evse, string code, CancellationToken stop)

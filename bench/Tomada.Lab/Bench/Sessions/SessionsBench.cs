@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net.Http.Headers;
 using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -25,13 +26,22 @@ internal sealed class SessionsBench(SessionsNetwork network, SessionsOptions opt
     public static async Task<List<Criterion>> RunAsync(
         SessionsOptions options, FileInfo? program, string folder, CancellationToken stop)
     {
-        BenchRun.Say($"Measuring {program?.FullName ?? "this build"}");
         await using SessionsNetwork network = new(options, program, folder);
         await network.StartAsync(stop);
         SessionsBench bench = new(network, options);
         await bench.MeasureLoadAsync(stop);
         await bench.TimePagesAsync(stop);
-        await bench.TimeRestartsAsync(stop);
+        try
+        {
+            await bench.TimeRestartsAsync(stop);
+        }
+        catch (UserException failed)
+        {
+            // The figures of a long run are still printed.
+            BenchRun.Say(failed.Message);
+            bench._results.Add(Criterion.Exactly("failed-restarts", 1, 0, "restarts", ""));
+        }
+
         return bench._results;
     }
 

@@ -25,7 +25,12 @@ internal sealed class SessionsNetwork : IAsyncDisposable
     public SessionsNetwork(SessionsOptions options, FileInfo? program, string folder)
     {
         _options = options;
-        System = new(folder, nodes: 3) { Program = program, Configure = AddGateway };
+        System = new(folder, nodes: 3)
+        {
+            Name = program?.FullName ?? "this build",
+            Program = program,
+            Configure = AddGateway,
+        };
         CardStations = new(System, OcppCpo);
         ReservedStations = new(System, OcpiCpo);
         Standby = new(System, OcppNode, folder);

@@ -22,7 +22,7 @@ internal sealed record SessionsOptions(
     public const int Minutes = 45;
 
     /// <summary>How much longer than planned the sessions can take before EVSEs run out.</summary>
-    private const int SpareSeconds = 15;
+    private const int SpareSeconds = 25;
 
     // It shares no factor with 100, so it shuffles each hundred sessions.
     private const int Stride = 61;
