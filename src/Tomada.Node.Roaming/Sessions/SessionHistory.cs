@@ -51,8 +51,16 @@ internal sealed class SessionHistory(
         }
 
         IReadOnlyList<TripPlace> places = sources.History.Trips(below, pageSize);
-        foreach (RetiredTrip trip in
-            places.Select(each => sources.History.Trip(each.Id)).OfType<RetiredTrip>())
+        if (places.Count == 0)
+        {
+            return 0;
+        }
+
+        // The page's oldest trip is always loaded, because its time can end the search.
+        HashSet<long> foreign = sources.History.Read(db =>
+            TripCompanyRows.FindForeign(db, sources.Self, places[^1].Index + 1, places[0].Index));
+        foreach (RetiredTrip trip in places.Where(each => !foreign.Contains(each.Index))
+            .Select(each => sources.History.Trip(each.Id)).OfType<RetiredTrip>())
         {
             if (trip.Trip.ProposedAt.UnixMs + horizonMs < query.From?.UnixMs)
             {

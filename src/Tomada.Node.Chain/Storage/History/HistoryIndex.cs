@@ -59,7 +59,7 @@ public sealed class HistoryIndex : IDisposable
         HistoryReach.Table + HistoryRows.Tables + DayRows.Tables + NettingRows.Tables
         + EntryMarks.Tables + SealRows.Tables + StepRows.Tables + ReportRows.Tables
         + ChargeRows.Table + LineRows.Tables + ArchiveRows.Tables + CurrentRows.Table
-        + RevenueRows.Table +
+        + RevenueRows.Table + TripCompanyRows.Table +
         """
         CREATE TABLE IF NOT EXISTS tip (
             only INTEGER PRIMARY KEY CHECK (only = 1),
