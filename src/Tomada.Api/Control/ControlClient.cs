@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -146,6 +147,42 @@ public sealed class ControlClient : IDisposable
                 + $"&export=true&since={since}"
                 + (company is { } named ? $"&company={named}" : ""),
             stop);
+
+    /// <summary>Downloads the company's own statement, without a timeout.</summary>
+    /// <param name="period">The period; null for all periods since the query's start.</param>
+    /// <param name="query">The route's parameters.</param>
+    /// <param name="to">Receives the file.</param>
+    /// <param name="stop">Cancels the request.</param>
+    /// <returns>Null, with nothing written, if the node rejects it or sends no totals.</returns>
+    public async Task<StatementFileTotal[]?> TryDownloadStatementAsync(
+        int? period, string query, Stream to, CancellationToken stop)
+    {
+        string path = period is null
+            ? "statement-file"
+            : FormattableString.Invariant($"statements/{period}/file");
+        using ControlClient patient = Open(_directory);
+        patient._http.Timeout = Timeout.InfiniteTimeSpan;
+        using HttpResponseMessage response = await patient.SendContentAsync(
+            HttpMethod.Get, $"{path}?{query}", null, stop, isStreamed: true);
+        if (!response.IsSuccessStatusCode
+            || !response.Headers.TryGetValues(StatementFileTotal.Header, out var totals))
+        {
+            return null;
+        }
+
+        try
+        {
+            await using Stream file = await response.Content.ReadAsStreamAsync(stop);
+            await file.CopyToAsync(to, stop);
+        }
+        catch (IOException broken)
+            when (broken is HttpIOException or { InnerException: SocketException })
+        {
+            throw Unreachable(broken);
+        }
+
+        return StatementFileTotal.Parse(totals.First());
+    }
 
     /// <summary>Gets a settlement period of any age.</summary>
     /// <exception cref="UserException">The node does not have that period.</exception>
@@ -377,21 +414,25 @@ public sealed class ControlClient : IDisposable
     }
 
     private async Task<HttpResponseMessage> SendContentAsync(
-        HttpMethod method, string path, HttpContent? content, CancellationToken stop)
+        HttpMethod method, string path, HttpContent? content, CancellationToken stop,
+        bool isStreamed = false)
     {
         using HttpRequestMessage request = new(method, $"/control/v1/{path}") { Content = content };
         try
         {
-            return await _http.SendAsync(request, stop);
+            return await (isStreamed
+                ? _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop)
+                : _http.SendAsync(request, stop));
         }
         catch (HttpRequestException unreachable)
         {
-            throw UserException.Unreachable(
-                $"Cannot reach the node at {_http.BaseAddress}: "
-                + $"{unreachable.Message.TrimEnd('.')}. If it has stopped, start it with: "
-                + $"tomada node --data {ShellWord.Of(_directory)}");
+            throw Unreachable(unreachable);
         }
     }
+
+    private UserException Unreachable(Exception cause) => UserException.Unreachable(
+        $"Cannot reach the node at {_http.BaseAddress}: {cause.Message.TrimEnd('.')}. If it has "
+        + $"stopped, start it with: tomada node --data {ShellWord.Of(_directory)}");
 
     private static async Task<T> ReadAsync<T>(
         HttpResponseMessage response, int exitCode, CancellationToken stop)

@@ -171,10 +171,12 @@ internal static class StatementCommand
         }
 
         using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
-        Statement statement =
-            await OpenAsync(control, period, range, parsed.GetValue(s_company), stop);
-        SortedDictionary<string, string> names = (await control.NetworkAsync(stop)).Names;
-        StatementOptions options = new(format, (await control.StatusAsync(stop)).Network!)
+        NetworkAnswer network = await control.NetworkAsync(stop);
+        SortedDictionary<string, string> names = network.Names;
+        StatusAnswer status = await control.StatusAsync(stop);
+        CompanyId company = parsed.GetValue(s_company) ?? CompanyId.Parse(status.Company);
+        StatementFileTotal[]? totals = null;
+        StatementOptions options = new(format, status.Network!)
         {
             Report = parsed.GetValue(s_report),
             HasDecimalComma = parsed.GetValue(s_decimal) == DecimalMark.Comma,
@@ -183,15 +185,37 @@ internal static class StatementCommand
         if (to is null)
         {
             await using Stream screen = Console.OpenStandardOutput();
-            await StatementWriter.WriteAsync(statement, options, screen, stop);
+            await WriteAsync(screen);
             return ExitCodes.Passed;
         }
 
-        await AtomicFile.WriteAsync(
-            to, file => StatementWriter.WriteAsync(statement, options, file, stop));
-        Print(statement, options, to, new CompanyNames(names));
+        await AtomicFile.WriteAsync(to, WriteAsync);
+        Print(totals!, options, to, new CompanyNames(names)[company]);
         return ExitCodes.Passed;
+
+        async Task WriteAsync(Stream file)
+        {
+            // The node's file would lack the name of a former member that is still connected.
+            totals = company.Value == status.Company
+                && !network.Parties.Any(each => names.ContainsKey(each.Company))
+                ? await control.TryDownloadStatementAsync(
+                    period > 0 ? period : null, QueryOf(options, range), file, stop)
+                : null;
+            if (totals is null)
+            {
+                // This also works with an earlier release, and gives each error its exit code.
+                Statement statement = await OpenAsync(control, period, range, company, stop);
+                await StatementWriter.WriteAsync(statement, options, file, stop);
+                totals = [.. statement.FileTotals];
+            }
+        }
     }
+
+    private static string QueryOf(StatementOptions options, DateRange range) =>
+        $"format={options.Format}&report={options.Report}".ToLowerInvariant()
+        + (options.HasDecimalComma ? "&decimal=comma" : "")
+        + (range.From is { } from ? $"&from={from}" : "")
+        + (range.Until is { } until ? $"&until={until}" : "");
 
     private static async Task<Statement> OpenAsync(
         ControlClient control, int period, DateRange range, CompanyId? company,
@@ -207,9 +231,9 @@ internal static class StatementCommand
     }
 
     private static void Print(
-        Statement statement, StatementOptions options, FileInfo to, CompanyNames names)
+        StatementFileTotal[] totals, StatementOptions options, FileInfo to, string company)
     {
-        string lines = Display.Count(statement.Totals.Values.Sum(each => each.Lines), "line");
+        string lines = Display.Count(totals.Sum(each => each.Lines), "line");
         Console.WriteLine(options switch
         {
             { Format: StatementFormat.Csv, Report: StatementReport.Totals } =>
@@ -218,11 +242,11 @@ internal static class StatementCommand
                 $"Wrote the remittance advice for {lines} to {to}.",
             _ => $"Wrote {lines} to {to}.",
         });
-        foreach (StatementTotal each in statement.Totals.Values)
+        foreach (StatementFileTotal each in totals)
         {
             Console.WriteLine(each.Position.Amount < 0
-                ? $"  {names[statement.Company]} owes {-each.Position}"
-                : $"  {names[statement.Company]} is owed {each.Position}");
+                ? $"  {company} owes {-each.Position}"
+                : $"  {company} is owed {each.Position}");
         }
     }
 

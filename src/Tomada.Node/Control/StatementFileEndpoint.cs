@@ -126,6 +126,8 @@ internal sealed class StatementFileEndpoint(
             Statement statement =
                 await statements.OpenAsync(last, since, range, context.RequestAborted);
             await StatementWriter.WriteAsync(statement, options, file, context.RequestAborted);
+            context.Response.Headers[StatementFileTotal.Header] =
+                StatementFileTotal.Format(statement.FileTotals);
         }
         catch (Exception failed)
             when (failed is UserException or ControlProblemException or IOException)

@@ -66,6 +66,10 @@ public sealed class Statement
     /// <summary>The sums of the lines that were read, by currency.</summary>
     public IReadOnlyDictionary<Currency, StatementTotal> Totals => _totals;
 
+    /// <summary>The part of <see cref="Totals"/> that is shown beside a file.</summary>
+    public IEnumerable<StatementFileTotal> FileTotals =>
+        _totals.Values.Select(each => new StatementFileTotal(each.Lines, each.Position));
+
     /// <summary>The sums of the lines that were read, by partner and tax rate.</summary>
     public PartnerTotals Partners { get; }
 
