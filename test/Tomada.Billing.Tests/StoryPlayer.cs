@@ -118,7 +118,7 @@ internal sealed class StoryPlayer(Story story, SimulatedNetwork network, Teller 
             RegainsLink => teller.ReconnectAsync(),
             PriceChangesDuring => ChangePricesAsync(episode, what),
             CpoRestarts => teller.RestartCpoAsync(),
-            EmspRestarts => network.RestartAsync(SimulatedNetwork.EmspId),
+            EmspRestarts => network.CrashAsync(SimulatedNetwork.EmspId),
             GatewayRestarts => teller.RestartGatewayAsync(),
             _ => Task.CompletedTask,
         };

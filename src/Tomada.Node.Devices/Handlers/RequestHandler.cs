@@ -36,8 +36,10 @@ internal sealed class RequestHandler(
             BrokerMetrics.Refused("request");
             Send(message, request.Op, Reply.Refused(id, ReplyCode.Invalid, why));
         }
-        else if (store.FindReply(message.From.User, id) is { } kept)
+        else if (request.Op != RequestOp.Report
+            && store.FindReply(message.From.User, id) is { } kept)
         {
+            // A report's reply is never stored, so a meter reading needs no query.
             Repeat(message, request.Op, kept, ct);
         }
         else if (request.Op is RequestOp.Reserve or RequestOp.Replace or RequestOp.Charge

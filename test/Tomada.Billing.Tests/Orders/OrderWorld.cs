@@ -29,6 +29,8 @@ internal sealed class OrderWorld(SimulatedNetwork network, OcpiLink link)
     private int _round = -1;
     private DateTimeOffset _zero;
 
+    public SimulatedNetwork Network => network;
+
     /// <summary>The problems, apart from the note that a total differs from the tariff.</summary>
     public List<OcpiProblem> Problems =>
         link.Problems.FindAll(each => each.Kind != CdrBilling.DifferenceProblem);
@@ -138,6 +140,14 @@ internal sealed class OrderWorld(SimulatedNetwork network, OcpiLink link)
         await SendAsync();
     }
 
+    /// <inheritdoc cref="SimulatedNetwork.CrashAsync"/>
+    public async Task CrashAsync(int downSeconds = 0)
+    {
+        await network.Time.RunAsync(link.StopAsync());
+        await network.CrashAsync(SimulatedNetwork.CpoId, downSeconds);
+        await link.StartAsync();
+    }
+
     public string Describe(CpoSession session)
     {
         string? name = session.LedgerId is { } id ? network.EmspNode.Emsp.Find(id)?.Driver : null;
@@ -148,7 +158,7 @@ internal sealed class OrderWorld(SimulatedNetwork network, OcpiLink link)
             session.Total.EnergyWh, session.Cost?.Amount);
     }
 
-    private string CardOf(int card) => SimulatedNetwork.CardOf(DriversBefore + card);
+    public string CardOf(int card) => SimulatedNetwork.CardOf(DriversBefore + card);
 
     private async Task CallAsync(string method, string path, JsonObject json) => Assert.Equal(
         1000, (await network.Time.RunAsync(link.CallAsync(method, path, json))).StatusCode);

@@ -106,7 +106,7 @@ internal abstract class Teller(SimulatedNetwork network) : IAsyncDisposable
     /// <summary>Lets time pass in which nothing happens.</summary>
     public virtual Task WaitUntilAsync(DateTimeOffset time) => network.Time.PassUntilAsync(time);
 
-    public virtual Task RestartCpoAsync() => network.RestartAsync(SimulatedNetwork.CpoId);
+    public virtual Task RestartCpoAsync() => network.CrashAsync(SimulatedNetwork.CpoId);
 
     public virtual Task RestartGatewayAsync() => Task.CompletedTask;
 

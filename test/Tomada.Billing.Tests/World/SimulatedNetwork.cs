@@ -75,6 +75,23 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
         await StartAsync(company);
     }
 
+    /// <summary>Restarts a node without anything that it had only in memory.</summary>
+    public async Task CrashAsync(CompanyId company, int downSeconds = 0)
+    {
+        await Eventually.PoolIsEmptyAsync();
+        string folder = (company == CpoId ? CpoNode : EmspNode).Folder;
+        List<(string Path, byte[] Bytes)> disk =
+        [
+            .. Directory.GetFiles(folder, "*.db").Concat(Directory.GetFiles(folder, "*.db-wal"))
+                .Concat(Directory.GetFiles(Path.Combine(folder, Revision.FolderName)))
+                .Select(path => (path, File.ReadAllBytes(path))),
+        ];
+        await StopAsync(company);
+        disk.ForEach(each => File.WriteAllBytes(each.Path, each.Bytes));
+        await Time.PassAsync(downSeconds);
+        await StartAsync(company);
+    }
+
     public async Task StopAsync(CompanyId company)
     {
         await Time.RunAsync((company == CpoId ? CpoNode : EmspNode).DisposeAsync().AsTask());

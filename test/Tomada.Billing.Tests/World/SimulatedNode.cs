@@ -1,3 +1,4 @@
+using Microsoft.Data.Sqlite;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Devices;
@@ -6,6 +7,7 @@ using Tomada.Node.Peers.Calls;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -26,6 +28,7 @@ internal sealed class SimulatedNode : IAsyncDisposable
         (IPeerCalls calls, ErrorLog log) = (network.Calls.Join(self), network.Log);
         _log = log;
         Folder = Directory.CreateDirectory(Path.Combine(network.Folder, self.Value)).FullName;
+        Directory.CreateDirectory(Path.Combine(Folder, Revision.FolderName));
         Ledger = shared.Desk with
         {
             Self = self,
@@ -79,6 +82,14 @@ internal sealed class SimulatedNode : IAsyncDisposable
     public NodeBroker? Broker { get; private set; }
 
     public bool IsStopped => _stop.IsCancellationRequested;
+
+    /// <summary>Returns a number that each synced change of a database raises by one.</summary>
+    public int CountSyncs(string database)
+    {
+        using SqliteConnection db =
+            SqliteFiles.Connect(Path.Combine(Folder, database), SqliteOpenMode.ReadOnly, "");
+        return Revision.Of(db);
+    }
 
     public async Task ServeDevicesAsync()
     {

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
@@ -24,7 +25,8 @@ public sealed class SessionSearchTests : IDisposable
             WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 10000)
             INSERT INTO cpo_sessions (
                 id, state, is_open, needs_review, home, evse, started_ms, changed_ms, bytes, sha256)
-            SELECT i, 1, 0, i % 1000 = 7, iif(i % 900 = 0, 'br-ccc', 'br-bbb'),
+            SELECT i, iif(i % 450 = 0, 7, 4), 0, i % 1000 = 7,
+                iif(i % 900 = 0, 'br-ccc', 'br-bbb'),
                 'br-aaa/' || (i % 500), (i + iif(i % 50 = 0, 0, 1440)) * 180000, 0, x'', x''
             FROM n;
             """);
@@ -40,18 +42,23 @@ public sealed class SessionSearchTests : IDisposable
     [InlineData(null, null, 100, 140, false)]
     [InlineData("br-bbb", null, null, 110, false)]
     [InlineData(null, null, 570, null, false)]
-    public void Pages_equal_a_scan(string? home, string? evse, int? from, int? until, bool review)
+    [InlineData("br-ccc", null, 1, null, false)]
+    [InlineData(null, null, null, null, false, CpoState.WrittenOff)]
+    [InlineData("br-bbb", null, 1, null, false, CpoState.WrittenOff)]
+    [InlineData(null, null, null, null, false, CpoState.Billed)]
+    public void Pages_equal_a_scan(
+        string? home, string? evse, int? from, int? until, bool review, CpoState? state = null)
     {
         SessionFilter filter = new(
-            null, review, home is null ? null : CompanyId.Parse(home),
+            state, review, home is null ? null : CompanyId.Parse(home),
             evse is null ? null : EvseId.Parse(evse), At(from), At(until));
         List<long> all = [];
         long scan = Steps(() => all = _db.Select(
             "SELECT sequence FROM cpo_sessions NOT INDEXED WHERE ?1 IN ('', home) "
             + "AND ?2 IN ('', evse) AND started_ms >= ?3 AND started_ms < ?4 "
-            + "AND needs_review >= ?5 ORDER BY sequence DESC",
+            + "AND needs_review >= ?5 AND ?6 IN (0, state) ORDER BY sequence DESC",
             row => row.GetInt64(0), home ?? "", evse ?? "", (from ?? 0) * HourMs,
-            (until ?? 9_999) * HourMs, review ? 1 : 0));
+            (until ?? 9_999) * HourMs, review ? 1 : 0, (int)(state ?? 0)));
         List<long> found = [];
 
         long first = Steps(() => found = SessionSearch.Find(_db, filter, long.MaxValue, 50));
@@ -68,9 +75,10 @@ public sealed class SessionSearchTests : IDisposable
     [InlineData(100, 140)]
     [InlineData(null, 110)]
     [InlineData(570, null)]
+    [InlineData(null, null)]
     public void Pages_of_drivers_sessions_equal_a_scan(int? from, int? until)
     {
-        _db.RunScript(DriverRows.Schema + DriverRows.Days + """
+        _db.RunScript(DriverRows.Schema + DriverRows.Days + DriverRows.AdHoc + """
             INSERT INTO sessions (
                 leg, owner, is_ad_hoc, started_ms, keep_until_ms, bytes, sha256, is_unbilled)
             SELECT id, home, sequence % 10 > 0, started_ms, 0, x'', x'', 0 FROM cpo_sessions;

@@ -85,4 +85,8 @@ internal static class BackendChargingLimits
 
     /// <summary>How often all cards are compared with the backend's tokens.</summary>
     public static TimeSpan CompareAllEvery { get; } = TimeSpan.FromDays(1);
+
+    /// <summary>How long the bridge keeps a copy of readings that the list of sessions had only in
+    /// memory. That list saves them much sooner.</summary>
+    public static TimeSpan UnsavedReadingsKept { get; } = TimeSpan.FromHours(1);
 }

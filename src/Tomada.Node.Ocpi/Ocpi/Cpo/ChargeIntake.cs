@@ -1,10 +1,13 @@
 using System.Collections.Concurrent;
+using Microsoft.Data.Sqlite;
+using Tomada.Charging;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo.Matching;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Cpo;
@@ -25,6 +28,8 @@ internal sealed class ChargeIntake(
 
     private readonly NearbyCharges _nearby = new(context, evses, payers, cpo);
     private readonly ChargeUpdates _updates = new(context, evses, charges, payers, cpo, cards);
+    private readonly Lock _recovering = new();
+    private Task? _recovered;
 
     /// <summary>Applies an object, or lists it as a problem and leaves it for a retry.</summary>
     /// <param name="stored">The object.</param>
@@ -43,6 +48,28 @@ internal sealed class ChargeIntake(
             // One object must not hold up the others of a pull.
             context.Logger.WorkFailed($"Billing {stored.Name}", failure);
             await FinishAsync(stored, "of an error in the node's log");
+        }
+    }
+
+    /// <summary>
+    /// Gives running sessions the readings that a crash took from memory. Only the first call does
+    /// the work. Await it before a session object is stored or applied.
+    /// </summary>
+    public Task RecoverAsync()
+    {
+        lock (_recovering)
+        {
+            return _recovered ??= Task.Run(RecoverAllAsync);
+        }
+    }
+
+    /// <summary>Call it in the write that replaces a session object.</summary>
+    public void KeepReadings(SqliteConnection db, ReceivedObject? replaced)
+    {
+        if (replaced?.Charge is { } key && Charges.Find(db, key) is { } charge
+            && cpo.Store.FindUnsaved(charge.SessionId) is { } session)
+        {
+            UnsavedReadings.Save(db, session.Report, context.Clock.NowMs());
         }
     }
 
@@ -160,9 +187,14 @@ internal sealed class ChargeIntake(
 
         async Task<string?> UpdateAsync()
         {
-            string? why = await (FindMetered(stored, given) is { } running
-                ? _updates.FollowAsync(running, given, evse)
+            Charge? running = context.Database.Read(db => Charges.FindMetered(db, stored, given));
+            string? why = await (running is not null
+                ? _updates.FollowAsync(running, given, evse, isSaved: stored.IsApplied)
                 : DeriveAllAsync(stored, given, evse.Id, ct));
+            if (why is null && running is not null && stored.IsApplied)
+            {
+                return null;
+            }
 
             // The write is queued before a neighbor can mark the object as waiting again.
             finished = FinishAsync(stored, why);
@@ -170,16 +202,49 @@ internal sealed class ChargeIntake(
         }
     }
 
-    /// <summary>Finds the charge of a mere meter update, which needs no other object.</summary>
-    private Charge? FindMetered(ReceivedObject stored, ChargeFields given)
+    private async Task RecoverAllAsync()
     {
-        if (given.IsEnded || stored.Charge is null)
+        List<CpoSession> running = cpo.BackendReports.ListRunning();
+        foreach (CpoSession session in running)
+        {
+            try
+            {
+                if (charges.Find(session.Report.Session) is { } charge)
+                {
+                    await RunAloneAsync(
+                        charge.Location, () => RecoverAsync(charge), CancellationToken.None);
+                }
+            }
+            catch (Exception failure) when (failure is not OperationCanceledException)
+            {
+                // One session must not hold up the updates of all others.
+                context.Logger.WorkFailed($"Recovering session {session.Id}", failure);
+            }
+        }
+
+        // After a long outage, the next round prunes the bridge's copies.
+        await cpo.BackendReports.SaveAsync(
+            [.. running.Select(x => x.Id).Where(id => cpo.Store.FindUnsaved(id) is not null)]);
+    }
+
+    private async Task<string?> RecoverAsync(Charge charge)
+    {
+        Database file = context.Database;
+        await cpo.BackendReports.RestoreAsync(
+            charge.SessionId, file.Read(db => UnsavedReadings.Of(db, charge.Key)));
+        if (file.Read(db => ReceivedObjects.Of(db, charge.Key)) is not [{ IsApplied: true } stored])
         {
             return null;
         }
 
-        Charge? running = charges.FindRunning(stored);
-        return running?.StartedAt == given.Start ? running : null;
+        ChargeFields given = stored.ParseFields();
+        if (file.Read(db => Charges.FindMetered(db, stored, given)) is { } running)
+        {
+            await _updates.RepeatAsync(
+                running, given, file.Read(db => ReceivedObjects.ChangedAt(db, stored)));
+        }
+
+        return null;
     }
 
     /// <summary>

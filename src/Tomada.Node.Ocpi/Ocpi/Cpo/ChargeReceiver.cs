@@ -155,6 +155,8 @@ internal sealed class ChargeReceiver
         OcpiPartner partner, OcpiParty party, string id, JsonObject json, bool isPatch,
         CancellationToken ct)
     {
+        await _intake.RecoverAsync();
+        bool isProgress = false;
         (ReceivedObject stored, ChargeFields given) = await _context.Database.WriteAsync(db =>
         {
             string key = isPatch ? id : ReceivedObjects.IdOf(db, party, false, id, json);
@@ -173,6 +175,7 @@ internal sealed class ChargeReceiver
                 return (known!, known!.ParseFields());
             }
 
+            (string?, string?)? place = before is null ? null : ChargeFields.PlaceOf(before);
             JsonObject whole = isPatch && before is not null ? before : json;
             if (isPatch)
             {
@@ -181,9 +184,31 @@ internal sealed class ChargeReceiver
 
             ChargeFields fields = ChargeFields.ReadSession(new OcpiFields(whole));
             byte[] bytes = OcpiJson.ToBytes(whole);
-            return (Save(db, new(party, false, key, partner.Name, bytes)), fields);
+            _intake.KeepReadings(db, known);
+            ReceivedObject? updated = known is null ? null : known with { Bytes = bytes };
+            isProgress = updated?.Connection == partner.Name
+                && place == ChargeFields.PlaceOf(whole) && TrySaveProgress(db, updated, fields);
+            return (
+                isProgress ? updated! : Save(db, new(party, false, key, partner.Name, bytes)),
+                fields);
         });
-        await ApplyAsync(partner, stored, given, ct);
+        await (isProgress
+            ? _intake.ApplyAsync(stored, given, ct)
+            : ApplyAsync(partner, stored, given, ct));
+    }
+
+    /// <summary>Stores all that a mere meter update changes, so that it needs one sync.</summary>
+    private bool TrySaveProgress(SqliteConnection db, ReceivedObject session, ChargeFields given)
+    {
+        if (!session.IsApplied || Charges.FindMetered(db, session, given) is not { } charge)
+        {
+            return false;
+        }
+
+        long nowMs = _context.Clock.NowMs();
+        ReceivedObjects.SaveProgress(db, session, nowMs);
+        Charges.SaveLastAt(db, charge, given.End, nowMs);
+        return true;
     }
 
     private async Task<OcpiReply> PostCdrAsync(OcpiRequest request, CancellationToken ct)

@@ -26,10 +26,10 @@ internal sealed class ChargeReports(OcpiContext context, PayerFinder payers, Cpo
     /// <returns>Null if too many sessions are open.</returns>
     public Task<CpoSession?> SendAsync(
         Charge charge, ChargeFields given, BackendStage stage, string? whyNobody,
-        CdrTerms? terms = null)
+        CdrTerms? terms = null, DateTimeOffset? receivedAt = null)
     {
         LedgerState state = context.Ledger.State();
-        DateTimeOffset now = context.Clock.GetUtcNow();
+        DateTimeOffset now = receivedAt ?? context.Clock.GetUtcNow();
         TimeSpan shift = charge.ShiftOf(given);
         if (!given.IsEnded && shift != TimeSpan.Zero)
         {

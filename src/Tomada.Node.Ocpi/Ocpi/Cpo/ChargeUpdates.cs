@@ -20,18 +20,28 @@ internal sealed class ChargeUpdates(
     private readonly ChargeReports _reports = new(context, payers, cpo);
     private readonly CdrBilling _cdrs = new(context, payers, cpo, cards);
 
-    /// <summary>Passes on a running session's new values.</summary>
-    public async Task<string?> FollowAsync(Charge charge, ChargeFields given, BackendEvse evse)
+    /// <summary>Passes on a running session's new values. If their time is already saved, only
+    /// another change of the charge is written.</summary>
+    public async Task<string?> FollowAsync(
+        Charge charge, ChargeFields given, BackendEvse evse, bool isSaved)
     {
         if (context.Ledger.Lacks(charge.LegKey?.Leg))
         {
             return ChargeReports.NoReservationYet;
         }
 
-        charge = charge.Update(given, evse);
-        await context.Database.WriteAsync(db => charges.Save(db, charge));
-        return await ReportSessionAsync(charge, given, null);
+        Charge updated = charge.Update(given, evse);
+        if (!isSaved || updated with { LastAt = charge.LastAt } != charge)
+        {
+            await context.Database.WriteAsync(db => charges.Save(db, updated));
+        }
+
+        return await ReportSessionAsync(updated, given, null);
     }
+
+    /// <summary>Passes on a running session's values as at the time of their arrival.</summary>
+    public Task RepeatAsync(Charge charge, ChargeFields given, DateTimeOffset receivedAt) =>
+        _reports.SendAsync(charge, given, BackendStage.Running, null, receivedAt: receivedAt);
 
     /// <param name="match">The charge of the changed object.</param>
     /// <param name="near">The facts from which it was derived.</param>

@@ -147,11 +147,31 @@ internal sealed class Charges(OcpiContext context)
         .Select(at => Charge.Create(given.Stored!.Party, given.Fields, evse, given.Token, at))
         .First(each => Find(each.Key) is null);
 
-    /// <summary>Finds the running charge with a payer whose only object is this session.</summary>
-    public Charge? FindRunning(ReceivedObject session) => Read(
-        "key = ?1 AND is_ended = 0 AND payer IS NOT NULL "
-        + "AND (SELECT min(number = ?2) FROM cpo_objects WHERE charge = ?1)",
-        $"{session.Charge}", session.Number).FirstOrDefault();
+    /// <summary>
+    /// Finds the charge of a mere meter update: it is running, has a payer, and has no other object
+    /// than this session.
+    /// </summary>
+    public static Charge? FindMetered(
+        SqliteConnection db, ReceivedObject session, ChargeFields given)
+    {
+        if (given.IsEnded || !given.HasStarted || session.Charge is null)
+        {
+            return null;
+        }
+
+        long startMs = given.Start.ToUnixTimeMilliseconds();
+        return db.Select(
+            Select + "key = ?1 AND is_ended = 0 AND payer IS NOT NULL "
+            + "AND (SELECT min(number = ?2) FROM cpo_objects WHERE charge = ?1)",
+            Read, $"{session.Charge}", session.Number)
+            .Find(each => each.StartedAt.ToUnixTimeMilliseconds() == startMs);
+    }
+
+    /// <summary>Stores the time of a running charge's latest values.</summary>
+    public static void SaveLastAt(
+        SqliteConnection db, Charge charge, DateTimeOffset lastAt, long nowMs) => db.Execute(
+        "UPDATE cpo_charges SET last_at = ?2, changed_at = ?3 WHERE key = ?1",
+        $"{charge.Key}", lastAt.ToUnixTimeMilliseconds(), nowMs);
 
     /// <summary>Lists the EVSEs that had a running session within a time.</summary>
     public List<EvseId> RunningSince(DateTimeOffset since) => context.Database.Read(db => db.Select(

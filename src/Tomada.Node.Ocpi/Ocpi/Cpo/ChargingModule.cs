@@ -140,6 +140,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     /// <summary>Tries the waiting sessions and CDRs again, and removes expired records.</summary>
     public async Task RunRoundAsync(CancellationToken ct)
     {
+        await _intake.RecoverAsync();
         List<ReceivedObject> waiting = _context.Database.Read(db => ReceivedObjects.Waiting(
             db, _retriedThrough, BackendChargingLimits.RetriesPerRoundMax));
         _retriedThrough =
@@ -161,6 +162,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
             Prune("cpo_charges", "");
             Prune("cpo_differences", "");
             Prune("cpo_objects", "AND is_applied = 1");
+            UnsavedReadings.Prune(db, _context.Clock.NowMs());
             if (_context.Partners.All.IsEmpty)
             {
                 // A comparison that ran during the last removal may have stored cards again.

@@ -93,5 +93,10 @@ internal static class ChargingTables
             example TEXT NOT NULL, accepted INTEGER NOT NULL, PRIMARY KEY (connection, key))
             WITHOUT ROWID;
         """,
+        """
+        -- The readings that a running charge had before its newest update. See UnsavedReadings.
+        CREATE TABLE cpo_readings (
+            charge TEXT PRIMARY KEY, changed_at INTEGER NOT NULL, readings BLOB NOT NULL);
+        """,
     ]);
 }

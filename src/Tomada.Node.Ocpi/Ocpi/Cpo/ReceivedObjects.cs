@@ -16,7 +16,8 @@ namespace Tomada.Node.Ocpi.Cpo;
 /// <param name="Bytes">Its JSON.</param>
 /// <param name="Credits">For a credit CDR: the ID of the CDR that it cancels.</param>
 /// <param name="Charge">The session that it belongs to, once that is known.</param>
-/// <param name="IsApplied">Whether the node's list of sessions reflects it.</param>
+/// <param name="IsApplied">Whether the node's list of sessions reflects it. A mere meter update
+/// is stored as applied, and each start of the node repeats it.</param>
 /// <param name="Number">Its place in the order of arrival.</param>
 /// <param name="Rule">Why it belongs to that session.</param>
 /// <param name="IsWrittenOff">Whether it is a CDR whose problem staff have written off.</param>
@@ -109,6 +110,17 @@ internal static class ReceivedObjects
             PackedBlob.Pack(given.Bytes), CardTables.OrNull(given.Credits), nowMs);
         return Find(db, given.Party, given.IsCdr, given.Id)!;
     }
+
+    /// <summary>Replaces the JSON of a session, which stays applied.</summary>
+    public static void SaveProgress(SqliteConnection db, ReceivedObject session, long nowMs) =>
+        db.Execute(
+            "UPDATE cpo_objects SET json = ?2, changed_at = ?3 WHERE number = ?1",
+            session.Number, PackedBlob.Pack(session.Bytes), nowMs);
+
+    /// <summary>Returns when an object's newest version arrived.</summary>
+    public static DateTimeOffset ChangedAt(SqliteConnection db, ReceivedObject stored) =>
+        DateTimeOffset.FromUnixTimeMilliseconds(
+            db.Number("SELECT changed_at FROM cpo_objects WHERE number = ?1", stored.Number));
 
     /// <summary>Returns the ID under which a session is kept once another has taken its own.
     /// </summary>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -43,6 +44,21 @@ internal sealed class BackendIntake(
             _ => Replace(known, given, payer),
         });
     }
+
+    /// <summary>Lists the backends' sessions that have not ended.</summary>
+    public List<CpoSession> ListRunning() => book.ListOpen()
+        .FindAll(each => each is { Backend.Stage: BackendStage.Running, Next: null });
+
+    /// <summary>Gives a running session readings that it once had, unless it has newer ones.
+    /// </summary>
+    public Task RestoreAsync(Digest id, ImmutableArray<EnergyReading> readings) =>
+        book.UpdateAsync(id, known =>
+            known is { Backend.Stage: BackendStage.Running, Next: null } && !readings.IsEmpty
+                ? reports.Merge(known, known.Report with { Readings = readings })
+                : null);
+
+    /// <inheritdoc cref="SessionBook.SaveAsync"/>
+    public Task SaveAsync(Digest[] ids) => ids is [] ? Task.CompletedTask : book.SaveAsync(ids);
 
     /// <summary>Takes back a session and its CDR. Returns whether that is complete.</summary>
     public async Task<bool> WithdrawAsync(Digest id) =>

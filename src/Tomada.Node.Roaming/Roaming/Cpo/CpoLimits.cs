@@ -92,6 +92,10 @@ internal static class CpoLimits
     /// <summary>The least time between two progress messages, unless the cap is near.</summary>
     public static TimeSpan ProgressPause { get; } = TimeSpan.FromSeconds(1);
 
+    /// <summary>How long a running session's readings from a gateway or backend stay only in memory
+    /// and in the database that acknowledged them.</summary>
+    public static TimeSpan ProgressSaveInterval { get; } = TimeSpan.FromMinutes(5);
+
     /// <summary>The first delay before a failed call is retried, or a session that could not be
     /// billed yet is checked again. It doubles.</summary>
     public static TimeSpan RetryMin { get; } = TimeSpan.FromMilliseconds(500);

@@ -161,7 +161,7 @@ internal sealed class CpoService
     {
         try
         {
-            await Store.RunAsync(ct);
+            await Store.RunAsync(_book.SaveAsync, ct);
         }
         finally
         {

@@ -38,9 +38,8 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private const string Tariffs = "cpo_tariffs";
     private const string Standing = "cpo_standing";
 
-    // Backups and shipped events also bring rows of earlier releases, so each read converts them.
-    private readonly Codec<CpoSession> _session =
-        CpoSession.Codec.Convert(stored => stored.Apply(new CpoEvent.Loaded()), same => same);
+    private readonly UnsavedProgress<Digest, CpoSession> _unsaved =
+        new(CpoLimits.ProgressSaveInterval);
 
     private readonly WriteQueue _writes = new(store.Database);
     private readonly TaskCompletionSource _failed =
@@ -91,33 +90,33 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
         // Sessions have typed holds from here on, so earlier releases must reject the file.
         "SELECT 1;",
+        """
+        CREATE INDEX cpo_sessions_state_day ON cpo_sessions (state, started_ms / 86400000);
+        CREATE INDEX cpo_sessions_home_day ON cpo_sessions (home, started_ms / 86400000);
+        CREATE INDEX cpo_sessions_own ON cpo_sessions (recorded_day)
+            WHERE recorded_day IS NOT NULL AND currency != '';
+        """,
     ])
     {
         LargeTables = [Sessions],
     };
 
-    /// <summary>Stores a session, and removes its authorization from the unused ones.</summary>
-    public Task SaveAsync(CpoSession session) => EnqueueAsync(connection =>
-    {
-        string id = session.Id.ToString();
-        object grant = (object?)session.Grant?.Id.ToString() ?? DBNull.Value;
-        byte[] bytes = PackedBlob.Pack(CpoSession.Codec.Encode(session));
-        bool isRecorded = session is { State: CpoState.Recorded, IsBillable: true };
-        Money? owed = session.Grant is null ? null : session.CappedCost;
-        connection.Execute(
-            "INSERT INTO cpo_sessions VALUES "
-            + "(NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15) "
-            + "ON CONFLICT (id) DO UPDATE SET grant_id = ?2, state = ?3, is_open = ?4, "
-            + "needs_review = ?5, home = ?6, started_ms = ?8, changed_ms = ?9, bytes = ?10, "
-            + "sha256 = ?11, recorded_day = ?12, energy_wh = ?13, currency = ?14, amount = ?15",
-            id, grant, (int)session.State, session.IsOpen ? 1 : 0, session.NeedsReview ? 1 : 0,
-            $"{session.Home}", session.Report.Evse.ToString(),
-            (session.Corrected?.Start ?? session.Report.StartedAt).UnixMs,
-            wall.GetUtcNow().ToUnixTimeMilliseconds(), bytes, RowHash.Of(Sessions, id, bytes),
-            isRecorded ? DayRows.DayOf(session.Total.At) : DBNull.Value, session.Total.EnergyWh,
-            $"{owed?.Currency}", owed?.Amount ?? 0);
-        connection.Execute("DELETE FROM cpo_grants WHERE id = ?1", grant);
-    });
+    // Backups and shipped events also bring rows of earlier releases, so each read converts them.
+    private Codec<CpoSession> Current => field ??= CpoSession.Codec.Convert(
+        stored => _unsaved.Find(stored.Id) ?? stored.Apply(new CpoEvent.Loaded()), same => same);
+
+    /// <summary>Stores sessions, and removes their authorizations from the unused ones.</summary>
+    public Task SaveAsync(params CpoSession[] sessions) =>
+        EnqueueAsync(connection => Array.ForEach(sessions, each => Write(connection, each)));
+
+    /// <summary>
+    /// Lets reads return a session with newer readings, and postpones its write. No write of the
+    /// session may be queued. Returns false if the node is stopping.
+    /// </summary>
+    public bool TrySaveLater(CpoSession session) => _unsaved.TryKeep(session.Id, session);
+
+    /// <summary>Finds a session whose newest readings are not on disk.</summary>
+    public CpoSession? FindUnsaved(Digest id) => _unsaved.Find(id);
 
     /// <summary>Stores an unused authorization. An earlier one with its id stays.</summary>
     public Task SaveAsync(Grant grant, bool replaces = false) => EnqueueAsync(connection =>
@@ -170,20 +169,20 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         Read(Grants, Grant.Codec, "id = ?1", id.ToString()).FirstOrDefault();
 
     public CpoSession? Find(Digest id) =>
-        Read(Sessions, _session, "id = ?1", id.ToString()).FirstOrDefault();
+        Read(Sessions, Current, "id = ?1", id.ToString()).FirstOrDefault();
 
     public CpoSession? FindByGrant(Digest grant) =>
-        Read(Sessions, _session, "grant_id = ?1", grant.ToString()).FirstOrDefault();
+        Read(Sessions, Current, "grant_id = ?1", grant.ToString()).FirstOrDefault();
 
     /// <summary>Finds the session that started last at an EVSE.</summary>
     public CpoSession? FindLatest(EvseId evse) => Read(
-        Sessions, _session, "evse = ?1 ORDER BY started_ms DESC LIMIT 1", evse.ToString())
+        Sessions, Current, "evse = ?1 ORDER BY started_ms DESC LIMIT 1", evse.ToString())
         .FirstOrDefault();
 
     /// <summary>Reads the last sessions that started at an EVSE before a time, and are paid.
     /// </summary>
     public List<CpoSession> ListBefore(EvseId evse, Timestamp before) => Read(
-        Sessions, _session,
+        Sessions, Current,
         "evse = ?1 AND started_ms < ?2 AND (state = ?3 OR state = ?4 AND currency != '' "
             + "AND recorded_day IS NOT NULL) "
             + "ORDER BY started_ms DESC LIMIT ?5",
@@ -192,16 +191,16 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
     /// <summary>Reads the last sessions that started at an EVSE within a time.</summary>
     public List<CpoSession> ListStarted(EvseId evse, TimeWindow time) => Read(
-        Sessions, _session,
+        Sessions, Current,
         "evse = ?1 AND started_ms >= ?2 AND started_ms < ?3 ORDER BY started_ms DESC LIMIT ?4",
         evse.ToString(), time.From.UnixMs, time.Until.UnixMs, CpoLimits.PageMax);
 
     /// <summary>Finds up to two sessions whose id starts with these hexadecimal digits.</summary>
     public List<CpoSession> FindByPrefix(string prefix) =>
-        Read(Sessions, _session, "id >= ?1 AND id < ?2 LIMIT 2", prefix, prefix + "g");
+        Read(Sessions, Current, "id >= ?1 AND id < ?2 LIMIT 2", prefix, prefix + "g");
 
     public List<CpoSession> ReadOpen() =>
-        Read(Sessions, _session, "is_open = 1 ORDER BY sequence");
+        Read(Sessions, Current, "is_open = 1 ORDER BY sequence");
 
     /// <summary>Lists the sessions that wait for review, the newest first.</summary>
     public List<Digest> ListInReview() => store.Read(connection => connection.Select(
@@ -221,7 +220,8 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
     /// <summary>Returns whether one of the company's own drivers has charged ad hoc.</summary>
     public bool HasOwnSession() => store.Read(db => db.Select(
-        "SELECT 1 FROM cpo_sessions WHERE recorded_day IS NOT NULL AND currency != '' LIMIT 1",
+        "SELECT 1 FROM cpo_sessions INDEXED BY cpo_sessions_own "
+        + "WHERE recorded_day IS NOT NULL AND currency != '' LIMIT 1",
         _ => true)).Count > 0;
 
     public long CountUnusedGrants(CompanyId home) => store.Read(connection => connection.Select(
@@ -234,7 +234,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             sequence,
             connection.Select(
                 "SELECT id, bytes, sha256 FROM cpo_sessions WHERE sequence = ?1",
-                row => Decode(Sessions, _session, row), sequence)[0])));
+                row => Decode(Sessions, Current, row), sequence)[0])));
 
     /// <summary>Removes one batch of expired records. Returns whether there may be more.</summary>
     public bool Prune(Timestamp ledgerNow) => store.Write(connection =>
@@ -254,11 +254,16 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     /// Accepts writes until it is canceled. A failed write ends it and stops the node, because the
     /// sessions in memory already have the change.
     /// </summary>
-    public async Task RunAsync(CancellationToken ct)
+    /// <param name="savePostponed">Saves the current version of these sessions.</param>
+    /// <param name="ct">Canceled when the node stops.</param>
+    public async Task RunAsync(Func<Digest[], Task> savePostponed, CancellationToken ct)
     {
         try
         {
-            await _failed.Task.WaitAsync(ct);
+            Task saving = _unsaved.RunAsync(savePostponed, wall, ct);
+            await Task.WhenAny(_failed.Task, saving);
+            await (_failed.Task.IsCompleted ? _failed.Task : saving);
+            ct.ThrowIfCancellationRequested();
         }
         finally
         {
@@ -274,6 +279,32 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             $"SELECT id, bytes, sha256 FROM {table} WHERE {where}",
             row => Decode(table, codec, row),
             values));
+
+    private void Write(SqliteConnection connection, CpoSession session)
+    {
+        string id = session.Id.ToString();
+        object grant = (object?)session.Grant?.Id.ToString() ?? DBNull.Value;
+        byte[] bytes = PackedBlob.Pack(CpoSession.Codec.Encode(session));
+        bool isRecorded = session is { State: CpoState.Recorded, IsBillable: true };
+        Money? owed = session.Grant is null ? null : session.CappedCost;
+        connection.Execute(
+            "INSERT INTO cpo_sessions VALUES "
+            + "(NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15) "
+            + "ON CONFLICT (id) DO UPDATE SET grant_id = ?2, state = ?3, is_open = ?4, "
+            + "needs_review = ?5, home = ?6, started_ms = ?8, changed_ms = ?9, bytes = ?10, "
+            + "sha256 = ?11, recorded_day = ?12, energy_wh = ?13, currency = ?14, amount = ?15",
+            id, grant, (int)session.State, session.IsOpen ? 1 : 0, session.NeedsReview ? 1 : 0,
+            $"{session.Home}", session.Report.Evse.ToString(),
+            (session.Corrected?.Start ?? session.Report.StartedAt).UnixMs,
+            wall.GetUtcNow().ToUnixTimeMilliseconds(), bytes, RowHash.Of(Sessions, id, bytes),
+            isRecorded ? DayRows.DayOf(session.Total.At) : DBNull.Value, session.Total.EnergyWh,
+            $"{owed?.Currency}", owed?.Amount ?? 0);
+        connection.Execute("DELETE FROM cpo_grants WHERE id = ?1", grant);
+        if (_unsaved.Find(session.Id) is { } progress)
+        {
+            store.Database.AfterSync(() => _unsaved.Forget(session.Id, progress));
+        }
+    }
 
     /// <summary>A later write may depend on an earlier one, as a session does on its tariff.
     /// </summary>

@@ -9,6 +9,7 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <summary>
 /// The current version of every session. Open sessions are in memory, and the others are read from
 /// the database. Changes are applied one at a time, and are on disk before anything acts on them.
+/// The exception is a reading that a gateway or the OCPI bridge has already synced.
 /// </summary>
 internal sealed class SessionBook
 {
@@ -130,7 +131,7 @@ internal sealed class SessionBook
         }
     }
 
-    /// <summary>Changes or creates a session, and returns it once it is on disk.</summary>
+    /// <summary>Changes or creates a session, and returns it once it is durable.</summary>
     /// <param name="id">The session.</param>
     /// <param name="change">Gets null for a new session. Returns null to change nothing. It runs
     /// under the book's lock.</param>
@@ -145,7 +146,9 @@ internal sealed class SessionBook
             (result, saved) = (before, entry?.Saved ?? Task.CompletedTask);
             if (change(before) is { } after)
             {
-                (result, saved) = (after, _store.SaveAsync(after));
+                bool isPostponed = entry is not null && saved.IsCompletedSuccessfully
+                    && IsCopiedProgress(entry.Session, after) && _store.TrySaveLater(after);
+                (result, saved) = (after, isPostponed ? saved : _store.SaveAsync(after));
                 Put(after, saved);
                 Reviews.Put(after);
                 Announce(before, after);
@@ -154,6 +157,18 @@ internal sealed class SessionBook
 
         await saved;
         return result;
+    }
+
+    /// <summary>Writes sessions whose progress was postponed. It wakes no worker.</summary>
+    public Task SaveAsync(Digest[] ids)
+    {
+        lock (_gate)
+        {
+            Entry[] entries = [.. ids.Select(_open.GetValueOrDefault).OfType<Entry>()];
+            Task saved = _store.SaveAsync(Array.ConvertAll(entries, each => each.Session));
+            Array.ForEach(entries, each => _open[each.Session.Id] = each with { Saved = saved });
+            return saved;
+        }
     }
 
     /// <summary>Applies an event to a session that exists. Only a change is written.</summary>
@@ -207,6 +222,28 @@ internal sealed class SessionBook
         {
             Reviews.Clear();
         }
+    }
+
+    /// <summary>Returns whether only the readings have changed, and their source repeats them after
+    /// a crash.</summary>
+    private static bool IsCopiedProgress(CpoSession before, CpoSession after)
+    {
+        if (before is not { State: CpoState.Charging, Report.Reason: null }
+            || before is { Report.Gateway: not true, Backend: null })
+        {
+            return false;
+        }
+
+        ReportRequest report = before.Report with
+        {
+            Readings = after.Report.Readings,
+            PowerW = after.Report.PowerW,
+            SocPermille = after.Report.SocPermille,
+        };
+
+        // The first energy prevents a no-show fee, which may be due right after a restart.
+        return before.HasCharged == after.HasCharged
+            && after == before with { Report = report, HeardAt = after.HeardAt, Cost = after.Cost };
     }
 
     private void Put(CpoSession session, Task saved)

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
 using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -16,15 +17,20 @@ internal static class SessionSearch
         {
             { Evse: not null } => Select("INDEXED BY cpo_sessions_evse WHERE evse = ?4"),
             { NeedsReview: true } => Select("INDEXED BY cpo_sessions_review WHERE true"),
-            { From: not null } or { Until: not null } => SelectByDay(),
-            { Home: not null } => Select("INDEXED BY cpo_sessions_home WHERE home = ?3"),
+
+            // Most sessions are billed, so an eMSP narrows the search more than that state does.
+            { State: not null } and not { State: CpoState.Billed, Home: not null } =>
+                SelectByDay("cpo_sessions_state_day WHERE state = ?2"),
+            { Home: not null, From: null, Until: null } =>
+                Select("INDEXED BY cpo_sessions_home WHERE home = ?3"),
+            { Home: not null } => SelectByDay("cpo_sessions_home_day WHERE home = ?3"),
+            { From: not null } or { Until: not null } => SelectByDay("cpo_sessions_day WHERE true"),
             _ => Select("NOT INDEXED WHERE true"),
         };
 
-        List<long> SelectByDay() => DayIndex.Find(
+        List<long> SelectByDay(string index) => DayIndex.Find(
             connection, "cpo_sessions", from, until, limit,
-            (day, above) =>
-                Select($"INDEXED BY cpo_sessions_day WHERE {DayIndex.Day} = ?9", above, day));
+            (day, above) => Select($"INDEXED BY {index} AND {DayIndex.Day} = ?9", above, day));
 
         List<long> Select(string source, long above = 0, long day = 0) => connection.Select(
             $"SELECT sequence FROM cpo_sessions {source} AND sequence < ?1 AND sequence > ?8 "

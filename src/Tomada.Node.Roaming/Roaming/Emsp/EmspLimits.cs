@@ -88,6 +88,10 @@ internal static class EmspLimits
     /// <summary>A running session without progress counts as open for this long.</summary>
     public static TimeSpan SilentOpen { get; } = TimeSpan.FromHours(24);
 
+    /// <summary>How long a running session's progress stays only in memory. After a crash, the
+    /// driver sees older values until the CPO's next report.</summary>
+    public static TimeSpan ProgressSaveInterval { get; } = TimeSpan.FromMinutes(5);
+
     /// <summary>How long a session is kept, so that the company can bill its driver.</summary>
     public static TimeSpan SessionKept { get; } = TimeSpan.FromDays(400);
 

@@ -70,7 +70,7 @@ internal sealed partial class EmspService : IAsyncDisposable
         cards.Blocked += OnBlocked;
     }
 
-    /// <summary>Raised when a session's new progress is on disk.</summary>
+    /// <summary>Raised when a session's new progress can be read.</summary>
     public event Action<DriverSession>? Progressed;
 
     public BackendSessions Backends { get; }
@@ -105,9 +105,10 @@ internal sealed partial class EmspService : IAsyncDisposable
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
         Task stops = SendStopsAsync(stop.Token);
         Task tariffs = Tariffs.RunAsync(stop.Token);
+        Task saving = _store.SaveProgressAsync(_ledger.Wall, stop.Token);
         try
         {
-            Task ended = await Task.WhenAny(_store.Failed, stops, tariffs).WaitAsync(ct)
+            Task ended = await Task.WhenAny(_store.Failed, stops, tariffs, saving).WaitAsync(ct)
                 .ConfigureAwait(false);
             await ended.ConfigureAwait(false);
         }
@@ -117,9 +118,11 @@ internal sealed partial class EmspService : IAsyncDisposable
         }
         finally
         {
+            await stop.CancelAsync().ConfigureAwait(false);
+            await saving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
             // A write that is acknowledged later would be missing from the last shipped events.
             await _store.CloseAsync().ConfigureAwait(false);
-            await stop.CancelAsync().ConfigureAwait(false);
             await Task.WhenAll(stops, tariffs)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

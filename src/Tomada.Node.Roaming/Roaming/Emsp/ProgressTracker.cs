@@ -47,7 +47,7 @@ internal sealed class ProgressTracker(
         if (after != before || (call.IsEnded && owner == ledger.Self))
         {
             after = plans.Reprice(rows, after);
-            rows.Put(after, now);
+            rows.PutProgress(before, after, now);
         }
 
         return (

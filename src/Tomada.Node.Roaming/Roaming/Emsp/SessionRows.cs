@@ -17,7 +17,8 @@ internal sealed record SessionFilter(
     string? Driver, long? Card, Timestamp? From, Timestamp? Until, long? Before, int Limit);
 
 /// <summary>The tables of <see cref="EmspStore"/>.</summary>
-internal sealed class SessionRows(SqliteConnection connection)
+internal sealed class SessionRows(
+    SqliteConnection connection, UnsavedProgress<LegId, LiveProgress>? unsaved = null)
 {
     public const string Schema = """
         CREATE TABLE sessions (
@@ -45,6 +46,9 @@ internal sealed class SessionRows(SqliteConnection connection)
         """;
 
     public const string Days = $"CREATE INDEX sessions_day ON sessions ({DayIndex.Day});";
+
+    public const string AdHoc =
+        "CREATE INDEX sessions_ad_hoc ON sessions (number) WHERE is_ad_hoc;";
 
     private const string Select =
         "SELECT number, leg, driver, request, bytes, sha256 FROM sessions";
@@ -125,7 +129,12 @@ internal sealed class SessionRows(SqliteConnection connection)
     public List<long> ListNumbers(SessionFilter filter)
     {
         (long from, long until) = (filter.From?.UnixMs ?? 0, filter.Until?.UnixMs ?? long.MaxValue);
-        return filter is { Driver: null, Card: null } and not { From: null, Until: null }
+        if (filter is { Driver: null, Card: null, From: null, Until: null })
+        {
+            return Find("INDEXED BY sessions_ad_hoc WHERE ?8 = 0", above: 0, day: 0);
+        }
+
+        return filter is { Driver: null, Card: null }
             ? DayIndex.Find(
                 connection, "sessions", from, until, filter.Limit,
                 (day, above) =>
@@ -171,6 +180,21 @@ internal sealed class SessionRows(SqliteConnection connection)
             || (session is { HasEnded: true, Voucher: not null } && !IsUnbilled(session)))
         {
             Bills.Mark(session.Leg, now);
+        }
+    }
+
+    /// <summary>Stores a CPO's report. Mere progress stays in memory, and costs no sync.</summary>
+    public void PutProgress(DriverSession before, DriverSession after, Timestamp now)
+    {
+        // OCPI and the drivers' bills learn of a change only from its row.
+        bool isPostponed = !IsFollowed(after)
+            && after is { HasEnded: false, IsSettledDirectly: null, Progress: { } call }
+            && new LiveProgress(call, after.Retail, now) is var live
+            && live.AddTo(before) == after
+            && unsaved?.TryKeep(after.Leg, live) == true;
+        if (!isPostponed)
+        {
+            Put(after, now);
         }
     }
 
@@ -237,7 +261,13 @@ internal sealed class SessionRows(SqliteConnection connection)
         "SELECT max(?1, ifnull(max(change), 0) + 1) FROM sessions WHERE change IS NOT NULL",
         row => row.GetInt64(0), now.UnixMs * 1_000)[0];
 
-    private static DriverSession Read(SqliteDataReader row) => DriverSession.Codec.Decode(
+    private DriverSession Read(SqliteDataReader row)
+    {
+        DriverSession stored = Decode(row);
+        return unsaved?.Find(stored.Leg)?.AddTo(stored) ?? stored;
+    }
+
+    private static DriverSession Decode(SqliteDataReader row) => DriverSession.Codec.Decode(
         RowHash.Check("sessions", row.GetString(1), row.Blob(4), row.Blob(5))) with
     {
         Number = row.GetInt64(0),
