@@ -174,16 +174,14 @@ internal static class Indexes
             .SelectMany(period => period.Payments.Where(PaymentWindow.IsLate))
             .CountBy(payment => payment.From);
 
-    /// <summary>Fills in every index.</summary>
-    public static StateRows Complete(StateRows proven)
+    /// <summary>Fills in every index, each in a job of its own.</summary>
+    public static StateRows Complete(StateRows proven, Action<int, Action<int>>? runJobs = null)
     {
         object[] tables = [.. Tables.All.Select(
             table => table.IsProven ? proven[table.Index] : table.NoRows)];
-        foreach (Table index in Tables.All.Where(table => !table.IsProven))
-        {
-            tables[index.Index] = index.Derive(proven);
-        }
-
+        Table[] indexes = [.. Tables.All.Where(table => !table.IsProven)];
+        (runJobs ?? StateLoader.RunInOrder)(
+            indexes.Length, at => tables[indexes[at].Index] = indexes[at].Derive(proven));
         return new StateRows(tables);
     }
 

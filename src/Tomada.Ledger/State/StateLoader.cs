@@ -10,7 +10,9 @@ namespace Tomada.Ledger;
 /// was decided.
 /// </summary>
 /// <param name="genesis">The network's beginning.</param>
-public sealed class StateLoader(Genesis genesis)
+/// <param name="runJobs">Runs a number of independent jobs, and returns when all have ended. The
+/// shell may run them in parallel. Default: one after the other.</param>
+public sealed class StateLoader(Genesis genesis, Action<int, Action<int>>? runJobs = null)
 {
     private readonly SortedDictionary<string, (Table Table, TableLoader Loader)> _tables =
         new(
@@ -27,27 +29,18 @@ public sealed class StateLoader(Genesis genesis)
     /// <param name="part">In the order in which they were made.</param>
     /// <param name="why">When the answer is false: what is wrong; the whole snapshot is to be
     /// dropped.</param>
-    public bool TryAdd(StatePart part, [NotNullWhen(false)] out string? why)
+    public bool TryAdd(StatePart part, [NotNullWhen(false)] out string? why) =>
+        TryAppend(part.Sections.Select(Decode), out why);
+
+    /// <summary>Takes the next parts, and decodes each in a job of its own.</summary>
+    /// <param name="parts">Their bytes, in order.</param>
+    /// <param name="why">The first fault, whatever the order of the jobs.</param>
+    public bool TryAddAll(
+        IReadOnlyList<ReadOnlyMemory<byte>> parts, [NotNullWhen(false)] out string? why)
     {
-        foreach (StateSection section in part.Sections)
-        {
-            if (!_tables.TryGetValue(section.Table, out (Table, TableLoader Loader) known))
-            {
-                why = $"{section.Table} is not a proven table";
-                return false;
-            }
-
-            foreach (StateRow row in section.Rows)
-            {
-                if (!known.Loader.TryAdd(row, _leaves, out why))
-                {
-                    return false;
-                }
-            }
-        }
-
-        why = null;
-        return true;
+        DecodedSection[][] decoded = new DecodedSection[parts.Count][];
+        (runJobs ?? RunInOrder)(parts.Count, at => decoded[at] = Decode(parts[at]));
+        return TryAppend(decoded.SelectMany(sections => sections), out why);
     }
 
     /// <summary>The state, if the parts are all of it and nothing else.</summary>
@@ -75,8 +68,44 @@ public sealed class StateLoader(Genesis genesis)
             tables[table.Index] = loader.Rows;
         }
 
-        StateRows rows = Indexes.Complete(new StateRows(tables));
+        StateRows rows = Indexes.Complete(new StateRows(tables), runJobs);
         state = LedgerState.FromRows(genesis, rows, tree, seal, tip);
+        why = null;
+        return true;
+    }
+
+    internal static void RunInOrder(int count, Action<int> run)
+    {
+        for (int at = 0; at < count; at++)
+        {
+            run(at);
+        }
+    }
+
+    private DecodedSection[] Decode(ReadOnlyMemory<byte> bytes) =>
+        StatePart.Codec.TryDecode(bytes, out StatePart? part, out string? why)
+            ? [.. part.Sections.Select(Decode)]
+            : [DecodedSection.Invalid(why)];
+
+    private DecodedSection Decode(StateSection section) =>
+        _tables.TryGetValue(section.Table, out (Table, TableLoader Loader) known)
+            ? known.Loader.Decode(section)
+            : DecodedSection.Invalid($"{section.Table} is not a proven table");
+
+    private bool TryAppend(
+        IEnumerable<DecodedSection> sections, [NotNullWhen(false)] out string? why)
+    {
+        foreach (DecodedSection section in sections)
+        {
+            why = section.Append();
+            if (why is not null)
+            {
+                return false;
+            }
+
+            _leaves.AddRange(section.Leaves);
+        }
+
         why = null;
         return true;
     }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Tomada.Ledger;
@@ -17,6 +18,9 @@ namespace Tomada.Node.Chain;
 internal sealed partial class SnapshotKeeper(
     NodeStore store, ILogger logger, long entriesMin = NodeLimits.SnapshotEntriesMin)
 {
+    // Parts that are in memory together while they are decoded.
+    private const int PartsPerBatch = 16;
+
     private readonly SnapshotStore _snapshots = store.Snapshots;
     private Task _writing = Task.CompletedTask;
     private long _size;
@@ -204,6 +208,12 @@ internal sealed partial class SnapshotKeeper(
     private long FindReplayedGap(long upTo) =>
         store.Chain.KeptHeight == 1 ? store.History.Hole(HistoryPart.Retired, upTo)?.From ?? 0 : 0;
 
+    // Jobs differ widely in size, so each thread takes one at a time.
+    private static void RunInParallel(int count, Action<int> run) => Parallel.ForEach(
+        Partitioner.Create(Enumerable.Range(0, count), EnumerablePartitionerOptions.NoBuffering),
+        new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount },
+        run);
+
     private bool TryLoad(
         Genesis genesis,
         SnapshotHead head,
@@ -217,16 +227,22 @@ internal sealed partial class SnapshotKeeper(
             return false;
         }
 
-        SnapshotLoader loader = new(genesis, head, block, Ed25519.Verify);
-        while (!loader.IsComplete)
+        SnapshotLoader loader = new(genesis, head, block, Ed25519.Verify, RunInParallel);
+        foreach (int[] batch in Enumerable.Range(0, head.Parts).Chunk(PartsPerBatch))
         {
-            if (_snapshots.ReadPart(head.Height, loader.NextPart) is not { } part)
+            List<ReadOnlyMemory<byte>> parts = [];
+            foreach (int number in batch)
             {
-                why = $"part {loader.NextPart} is missing or damaged";
-                return false;
+                if (_snapshots.ReadPart(head.Height, number) is not { } part)
+                {
+                    why = $"part {number} is missing or damaged";
+                    return false;
+                }
+
+                parts.Add(part);
             }
 
-            if (!loader.TryAdd(part, out why))
+            if (!loader.TryAddAll(parts, out why))
             {
                 return false;
             }

@@ -14,10 +14,12 @@ namespace Tomada.Replication;
 /// <param name="head">What the snapshot is of.</param>
 /// <param name="block">The block it names, with its proof.</param>
 /// <param name="verify">Checks signatures.</param>
+/// <param name="runJobs">See <see cref="StateLoader"/>.</param>
 public sealed class SnapshotLoader(
-    Genesis genesis, SnapshotHead head, ConsensusMessage.Decided block, VerifySignature verify)
+    Genesis genesis, SnapshotHead head, ConsensusMessage.Decided block, VerifySignature verify,
+    Action<int, Action<int>>? runJobs = null)
 {
-    private readonly StateLoader _rows = new(genesis);
+    private readonly StateLoader _rows = new(genesis, runJobs);
 
     /// <summary>The number of the part that is wanted next.</summary>
     public int NextPart { get; private set; }
@@ -29,15 +31,19 @@ public sealed class SnapshotLoader(
     public long Rows => _rows.Rows;
 
     /// <summary>Takes the next part.</summary>
-    public bool TryAdd(ReadOnlyMemory<byte> bytes, [NotNullWhen(false)] out string? why)
+    public bool TryAdd(ReadOnlyMemory<byte> bytes, [NotNullWhen(false)] out string? why) =>
+        TryAddAll([bytes], out why);
+
+    /// <summary>Takes the next parts.</summary>
+    public bool TryAddAll(
+        IReadOnlyList<ReadOnlyMemory<byte>> parts, [NotNullWhen(false)] out string? why)
     {
-        if (!StatePart.Codec.TryDecode(bytes, out StatePart? part, out why)
-            || !_rows.TryAdd(part, out why))
+        if (!_rows.TryAddAll(parts, out why))
         {
             return false;
         }
 
-        NextPart++;
+        NextPart += parts.Count;
         why = _rows.Rows <= head.Rows ? null : $"more than the expected {head.Rows} state records";
         return why is null;
     }

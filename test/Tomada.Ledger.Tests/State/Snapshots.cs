@@ -9,13 +9,9 @@ internal static class Snapshots
     public static LedgerState AssertComesBack(LedgerWorld world)
     {
         LedgerState state = world.State;
-        StateLoader loader = new(state.Genesis);
-        foreach (StatePart part in StatePart.Of(state))
-        {
-            StatePart read = StatePart.Codec.Decode(StatePart.Codec.Encode(part));
-            Assert.True(loader.TryAdd(read, out string? refused), refused);
-        }
-
+        StateLoader loader = new(state.Genesis, (count, run) => Parallel.For(0, count, run));
+        ReadOnlyMemory<byte>[] parts = [.. StatePart.Of(state).Select(StatePart.Codec.Encode)];
+        Assert.True(loader.TryAddAll(parts, out string? refused), refused);
         Assert.True(
             loader.TryFinish(
                 world.Blocks[^1].Seal, state.Tip, out LedgerState? loaded, out string? why),
