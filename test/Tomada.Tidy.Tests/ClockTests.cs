@@ -25,7 +25,7 @@ public class ClockTests
 
         // They compare times with files, or with the OCPP gateway, which can be another process.
         "ChargerControl", "ChargerList", "EmbeddedGateway", "LocationPower", "Restoration",
-        "ShippedFiles",
+        "FileSearch", "ShippedFiles",
     ];
 
     [Fact]

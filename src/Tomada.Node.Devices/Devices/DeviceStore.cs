@@ -180,8 +180,12 @@ public sealed class DeviceStore
             connection, kept.Device, EventTopic.Trip + kept.Request));
 
     /// <summary>Removes every row of a car; none while the desks still work with them.</summary>
-    internal Erasure Erase(string car, Func<TripId, bool> goesOn, Timestamp wallNow) =>
-        new CarEraser(_store, car, goesOn, wallNow).Run(ErasedRowsMax);
+    internal Erasure Erase(string car, Func<TripId, bool> goesOn, Timestamp wallNow)
+    {
+        // Also for a driver without rows here, because the caller erases cards and sessions next.
+        _store.Write(connection => ErasureMark.Write(connection, wallNow.UnixMs));
+        return new CarEraser(_store, car, goesOn, wallNow).Run(ErasedRowsMax);
+    }
 
     /// <summary>
     /// Throws away what follows from the log and makes it again, as one write.

@@ -16,8 +16,9 @@ internal sealed record Segment(FileStream? File, DateTimeOffset Until, HandoverT
 
 /// <summary>
 /// Writes the local events that a standby lacks. Each segment has a random ID, which the standby
-/// returns once it has applied it. After an unknown ID, it sends all files, and each database
-/// resumes at its <see cref="CopiedPlaces"/> or is copied whole. Thread-safe.
+/// returns once it has applied it. After an unknown ID, it sends the files that differ from the
+/// standby's list, and each database resumes at its <see cref="CopiedPlaces"/> or is copied whole.
+/// Thread-safe.
 /// </summary>
 internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisposable
 {
@@ -27,13 +28,16 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
         + "machine. To give them up, back up the active node and run 'tomada standby create' on "
         + "the standby with --replace.";
 
+    /// <summary>A standby compares this text, so it must never change.</summary>
+    public const string FilesWantedText = "The active node needs the list of the standby's files.";
+
     // The kinds of segments, which are stored as their numbers.
     public const long FullCopy = 0;
     public const long Changes = 1;
     public const long ChangesAndAllFiles = 2;
 
     private readonly Lock _gate = new();
-    private readonly ShippedFiles _files = new(dataDirectory, IsShared);
+    private readonly ShippedFiles _files = new(dataDirectory, wall, IsShared);
     private readonly List<ChangeLog> _logs = [];
     private Mark? _applied;
     private Mark? _written;
@@ -133,7 +137,7 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
     private Segment? TryWriteChanges(
         EventsRequest request, DateTimeOffset at, CancellationToken stop)
     {
-        bool hasChanges = _files.Scan()
+        bool hasChanges = _files.Scan(isThorough: request.Ticket is not null)
             || request.Ticket is not null
             || _logs.Exists(each => each.HasChanges)
             || VotingState.HashMeta(Main.Connection) != _applied!.Meta;
@@ -152,6 +156,11 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
         Dictionary<string, string?> places = request.Places ?? [];
         bool mayResume = places.GetValueOrDefault(StoreFile.Name) is not null
             && !places.Keys.Except(names).Any();
+        if (mayResume && request.CanListFiles)
+        {
+            throw new PairRejectedException(FilesWantedText);
+        }
+
         foreach (string name in names)
         {
             _logs.Add(new ChangeLog(dataDirectory, name) { IsForStandby = true });
@@ -159,10 +168,11 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
         }
 
         ForgetOld(request, at);
-        _files.Restart();
+        bool isFull = _logs.TrueForAll(each => each.IsFull);
+        _files.Restart(isFull ? null : request.Files);
         _files.Scan();
-        long kind = _logs.TrueForAll(each => each.IsFull) ? FullCopy : ChangesAndAllFiles;
-        return TryWrite(request, at, kind, stop);
+        long resumed = request.Files is null ? ChangesAndAllFiles : Changes;
+        return TryWrite(request, at, isFull ? FullCopy : resumed, stop);
     }
 
     /// <summary>Returns null if changes were trimmed before the standby received them.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 using Tomada.Common;
@@ -23,6 +24,7 @@ internal sealed class EventReceiver : EventApplier
     private readonly SqliteConnection _node;
     private readonly string[] _foreign;
     private readonly HashSet<string> _written = [];
+    private readonly HashSet<string> _shrunkStations = [];
 
     private EventReceiver(string directory, SqliteConnection node, string[] foreign) =>
         (_directory, _node, _foreign) = (directory, node, foreign);
@@ -54,6 +56,26 @@ internal sealed class EventReceiver : EventApplier
         });
     }
 
+    /// <summary>Answers <see cref="EventFeed.FilesWantedText"/>. Without a list in the returned
+    /// request, the active node sends all files.</summary>
+    public static EventsRequest ListFiles(string directory, EventsRequest request)
+    {
+        Dictionary<string, string> hashes = [];
+        foreach ((string path, FileInfo file) in ShippedFiles.List(directory))
+        {
+            if (EventFeed.IsShared(path) && ShippedFiles.TryRead(file.FullName) is { } content)
+            {
+                hashes[path] = ShippedFiles.Hash(content);
+            }
+        }
+
+        EventsRequest listed = request with { CanListFiles = false, Files = hashes };
+        byte[] json = JsonSerializer.SerializeToUtf8Bytes(listed, PairJson.Default.EventsRequest);
+        return json.Length <= StandbyLimits.FileListBytesMax
+            ? listed
+            : listed with { Files = null };
+    }
+
     private void Finish(long kind, CopiedPlaces places)
     {
         places.Update(StoreFile.Name, _node);
@@ -82,9 +104,14 @@ internal sealed class EventReceiver : EventApplier
             DeleteUnlistedDatabases();
         }
 
-        if (IsOwn("ocpp/chargers"))
+        foreach (string station in _shrunkStations)
         {
-            EventReplay.RemoveEmptyFolders(Path.Combine(_directory, "ocpp", "chargers"));
+            EventReplay.RemoveIfEmpty(Path.Combine(_directory, FileSearch.Chargers, station));
+        }
+
+        if (kind != EventFeed.Changes && IsOwn(FileSearch.Chargers))
+        {
+            EventReplay.RemoveEmptyFolders(Path.Combine(_directory, FileSearch.Chargers));
         }
 
         DiskSync.Folder(_directory);
@@ -167,6 +194,11 @@ internal sealed class EventReceiver : EventApplier
     protected override void Delete(string name)
     {
         string path = PathOf(name);
+        if (IsOwn(name) && name.Split('/') is ["ocpp", "chargers", var station, _, ..])
+        {
+            _shrunkStations.Add(station);
+        }
+
         if (IsOwn(name) && File.Exists(path))
         {
             File.Delete(path);

@@ -21,12 +21,11 @@ internal static class PairServer
     public const string UntilHeader = "Tomada-Until";
     public const string TermsHeader = "Tomada-Handover";
 
-    private const int RequestBytesMax = 4_096;
-
     /// <summary>Builds the server without starting it.</summary>
     public static WebApplication Build(IPEndPoint listen, PairKey key, PairNode node)
     {
-        HttpListenerOptions options = new("standby listener", listen, RequestBytesMax, node.Logger)
+        HttpListenerOptions options = new(
+            "standby listener", listen, StandbyLimits.FileListBytesMax, node.Logger)
         {
             ConnectionsMax = StandbyLimits.ConnectionsMax,
             ConfigureConnections = each => each.UseHttps(new HttpsConnectionAdapterOptions

@@ -9,6 +9,12 @@ public static class StandbyLimits
     /// <summary>Blocks that a standby may lack when a planned handover starts.</summary>
     public const int BlocksBehindMax = 200;
 
+    /// <summary>
+    /// The list of files that a standby sends after a restart. With a larger one, it receives all
+    /// files again.
+    /// </summary>
+    public const int FileListBytesMax = 32 << 20;
+
     /// <summary>The pause between two requests of a standby for local events.</summary>
     public static readonly TimeSpan Period = TimeSpan.FromMilliseconds(250);
 

@@ -213,11 +213,10 @@ internal sealed partial class StandbyRole(PairNode node)
 
         long begun = node.Wall.GetTimestamp();
         (long height, string? block) = store.Read(VotingState.ReadTip);
-        Download download = await node.Partner.EventsAsync(
+        Download download = await DownloadAsync(
             new EventsRequest(
                 active.Generation, Cursor, null, height, block, _history!.Tip.ToString(),
                 node.Role.Pass, store.Read(Admission.Read), _places.ToDictionary()),
-            Takeover.SegmentPath(node),
             stop);
         if (download.HasSegment)
         {
@@ -238,6 +237,21 @@ internal sealed partial class StandbyRole(PairNode node)
         Report(behind > StandbyLimits.BlocksBehindMax
             ? "The standby is catching up with the chain."
             : null);
+    }
+
+    private async Task<Download> DownloadAsync(EventsRequest request, CancellationToken stop)
+    {
+        string path = Takeover.SegmentPath(node);
+        try
+        {
+            return await node.Partner.EventsAsync(request with { CanListFiles = true }, path, stop);
+        }
+        catch (PairRejectedException rejected) when (rejected.Message == EventFeed.FilesWantedText)
+        {
+            EventsRequest listed = await Database.RunLongAsync(
+                () => EventReceiver.ListFiles(node.DataDirectory, request));
+            return await node.Partner.EventsAsync(listed, path, stop);
+        }
     }
 
     private void Apply(NodeStore store)

@@ -18,6 +18,7 @@ public sealed class EventFeedTests : IAsyncDisposable
     private readonly NodeStore _store;
     private CopiedPlaces _places = new();
     private string? _cursor;
+    private bool _canListFiles = true;
 
     public EventFeedTests()
     {
@@ -86,7 +87,7 @@ public sealed class EventFeedTests : IAsyncDisposable
         Assert.Throws<PairRejectedException>(() => feed.Read(Request, CancellationToken.None));
         _active.Restart();
         _feed.Dispose();
-        Assert.Equal(EventFeed.ChangesAndAllFiles, Copy()!.Number);
+        Assert.Equal(EventFeed.Changes, Copy()!.Number);
         AssertEqual();
     }
 
@@ -151,6 +152,34 @@ public sealed class EventFeedTests : IAsyncDisposable
             Assert.Empty(CopyAndListWhole());
             AssertEqual();
         }
+    }
+
+    [Theory]
+    [InlineData("active", true)]
+    [InlineData("standby", true)]
+    [InlineData("active", false)]
+    public void After_a_restart_a_standby_that_lists_its_files_gets_only_those_that_differ(
+        string node, bool canListFiles)
+    {
+        _canListFiles = canListFiles;
+        foreach (string station in (string[])["same", "changed", "removed", "damaged"])
+        {
+            _active.Write($"ocpp/chargers/{station}/key", "old");
+        }
+
+        Copy();
+        Restart(node);
+        _active.Write("ocpp/chargers/changed/key", "new");
+        Directory.Delete($"{_active.Data}/ocpp/chargers/removed", recursive: true);
+        File.WriteAllText($"{_standby}/ocpp/chargers/damaged/key", "odd");
+        Copy();
+
+        Assert.Equal(
+            canListFiles ? 2 : ShippedFiles.List(_active.Data).Count(),
+            EventKey.Load(_standby).Read(
+                SegmentPath, (_, events) => events.OfType<ShippedEvent.FileContent>().Count()));
+        Assert.False(Directory.Exists($"{_standby}/ocpp/chargers/removed"));
+        AssertEqual();
     }
 
     [Fact]
@@ -450,10 +479,22 @@ public sealed class EventFeedTests : IAsyncDisposable
 
     private SegmentHeader? Copy() => Download() ? Apply() : null;
 
+    private Segment Read()
+    {
+        EventsRequest request = Request with { CanListFiles = _canListFiles };
+        try
+        {
+            return _feed.Read(request, CancellationToken.None);
+        }
+        catch (PairRejectedException rejected) when (rejected.Message == EventFeed.FilesWantedText)
+        {
+            return _feed.Read(EventReceiver.ListFiles(_standby, request), CancellationToken.None);
+        }
+    }
+
     private bool Download()
     {
-        using FileStream? segment =
-            _feed.Read(Request, CancellationToken.None).File;
+        using FileStream? segment = Read().File;
         if (segment is not null)
         {
             using FileStream file = File.Create(SegmentPath);

@@ -279,7 +279,7 @@ public sealed class ShippingTests : IAsyncDisposable
         var backup = _node.BackUp() with { At = _node.Wall.GetUtcNow().AddYears(1) };
         _node.Registry.Enroll(DeviceKind.Car, "ana");
         _node.Ship();
-        _node.Restart();
+        RestartWithoutPlace();
         _node.Registry.Revoke(DeviceKind.Car, "ana");
         _node.Ship();
 
@@ -298,7 +298,7 @@ public sealed class ShippingTests : IAsyncDisposable
         var stolen = _node.BackUp();
         ReplacementKeys.Prepare(_node.Data, company, "name", _node.Wall);
         _node.Ship();
-        _node.Restart();
+        RestartWithoutPlace();
         _node.Ship();
         ReplacementKeys.Switch(_node.Data);
         var backup = _node.BackUp();
@@ -320,7 +320,7 @@ public sealed class ShippingTests : IAsyncDisposable
         _node.Ship();
         _node.Registry.Enroll(DeviceKind.Car, Car);
         _node.Ship();
-        _node.Restart();
+        RestartWithoutPlace();
         _node.Ship();
         _node.Registry.Revoke(DeviceKind.Car, Car);
         Assert.Equal(Erasure.Done, _node.Registry.Erase(Car, _ => false));
@@ -360,6 +360,13 @@ public sealed class ShippingTests : IAsyncDisposable
         Assert.Equal([new(HoldKind.Car, "bia"), new(HoldKind.Cards)], again.Holds.All);
     }
 
+    /// <summary>The next shipment begins a generation, and keeps the earlier one.</summary>
+    private void RestartWithoutPlace()
+    {
+        File.Delete(Path.Combine(_node.Data, ShippedPlace.FileName));
+        _node.Restart();
+    }
+
     private void AssertKeptAndChosen(string events, string other, (string, DateTimeOffset) backup)
     {
         using Shipment shipment = _node.Open(other);
@@ -394,6 +401,7 @@ public sealed class ShippingTests : IAsyncDisposable
             () => _node.Cards.Sent.EraseRemovedIds(),
             () => _node.Write(journal, $"{random.Next(10)}"),
             () => _node.Write("accounts.json", name),
+            _node.Restart,
             () => File.Delete(Path.Combine(_node.Data, "accounts.json")),
             () => staff.Execute(
                 "INSERT OR REPLACE INTO t VALUES (x'01', ?1, ?2)", name, random.Next(3) / 2.0),

@@ -61,10 +61,17 @@ internal sealed class EventReplay(string staging, long? tip) : EventApplier
     {
         foreach (string folder in Directory.Exists(parent) ? Directory.GetDirectories(parent) : [])
         {
-            if (!Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Any())
-            {
-                Directory.Delete(folder, recursive: true);
-            }
+            RemoveIfEmpty(folder);
+        }
+    }
+
+    /// <summary>Removes a folder that has no file at any depth.</summary>
+    public static void RemoveIfEmpty(string folder)
+    {
+        if (Directory.Exists(folder)
+            && !Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Any())
+        {
+            Directory.Delete(folder, recursive: true);
         }
     }
 

@@ -67,12 +67,12 @@ internal sealed partial class EventShipper(
     }
 
     /// <summary>Makes one attempt, and returns the pause before the next.</summary>
-    internal TimeSpan ShipOnce(Shipment shipment)
+    internal TimeSpan ShipOnce(Shipment shipment, bool isLast = false)
     {
         long begun = wall.GetTimestamp();
         try
         {
-            DateTimeOffset until = shipment.Run();
+            DateTimeOffset until = shipment.Run(isLast);
             if (_failure is not null || ShippedUntil is null)
             {
                 LogShipping(logger, directory);
@@ -112,7 +112,7 @@ internal sealed partial class EventShipper(
             Task.WaitAny([pause], CancellationToken.None);
         }
 
-        ShipOnce(shipment);
+        ShipOnce(shipment, isLast: true);
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Shipping local events to {Directory}.")]

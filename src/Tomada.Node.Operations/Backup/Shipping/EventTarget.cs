@@ -1,19 +1,18 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Tomada.Common;
 
 namespace Tomada.Node.Backup.Shipping;
 
 /// <summary>
 /// The directory that receives shipped events. Each generation is a folder with numbered segments
-/// and a head, which names the newest segment. Only one process ever writes to a generation.
+/// and a head, which names the newest segment. A <see cref="GenerationWriter"/> writes them.
 /// </summary>
 internal sealed class EventTarget(string directory, EventKey key)
 {
     public const string HeadName = "head";
+    public const string SupersededName = "superseded";
 
     private const string Prefix = "events-";
-    private const string SupersededName = "superseded";
 
     /// <summary>The folders of this node's generations. Other nodes may share the directory.
     /// </summary>
@@ -43,21 +42,6 @@ internal sealed class EventTarget(string directory, EventKey key)
         CultureInfo.InvariantCulture,
         $"{Prefix}{key.Id}-{now.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}-"
         + $"{RandomNumberGenerator.GetHexString(6, lowercase: true)}");
-
-    public void Create(string generation) =>
-        PrivateFiles.CreateDirectory(Path.Combine(directory, generation));
-
-    public bool Has(string generation, long number) =>
-        File.Exists(Path.Combine(directory, generation, SegmentName(number)));
-
-    /// <summary>Copies an encrypted segment. It is on disk when this returns.</summary>
-    public void WriteSegment(string generation, long number, Stream encrypted) =>
-        AtomicFile.Replace(
-            Path.Combine(directory, generation, SegmentName(number)), encrypted.CopyTo);
-
-    public void WriteHead(SegmentHeader header) => AtomicFile.Replace(
-        Path.Combine(directory, header.Generation, HeadName),
-        file => key.Write(file, header, _ => { }));
 
     /// <summary>
     /// Deletes old generations, but never one that may have changes that the current one lacks.

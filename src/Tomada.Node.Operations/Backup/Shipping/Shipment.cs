@@ -1,4 +1,7 @@
+using System.Text.Json;
 using Microsoft.Data.Sqlite;
+using Tomada.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Backup.Shipping;
@@ -10,18 +13,20 @@ internal sealed class Shipment(
 {
     private static readonly TimeSpan s_deletePeriod = TimeSpan.FromMinutes(10);
 
-    private readonly ShippedFiles _files = new(dataDirectory);
+    private readonly ShippedFiles _files = new(dataDirectory, wall);
     private readonly ShippedBlocks _blocks = new(isSoleMember);
     private readonly List<ChangeLog> _logs = [];
     private readonly HashSet<string> _replaced = [];
     private EventKey? _key;
-    private string? _generation;
-    private DataHistory _history = DataHistory.Empty;
+    private GenerationWriter? _writer;
+    private GenerationLife? _life;
+
+    // Null until this process has written a segment.
+    private DataHistory? _history;
 
     // The newest segment of the generation; -1 until its full copy is at the target.
     private long _number = -1;
-    private long _begunAt;
-    private long _bytesLeft;
+    private long _nextToCheck;
     private long? _deletedAt;
 
     /// <inheritdoc cref="ShippingLimits.ChangesMax"/>
@@ -38,14 +43,11 @@ internal sealed class Shipment(
 
     private IEnumerable<string> Databases => ShippedTables.In(dataDirectory);
 
-    private bool IsGenerationFull => _number > 0
-        && (_number >= ShippingLimits.SegmentsMax
-            || _bytesLeft < 0
-            || wall.GetElapsedTime(_begunAt) >= ShippingLimits.GenerationAge);
-
     /// <summary>Ships everything that has changed. After a failure, call it again.</summary>
-    /// <returns>The time before which every change is at the target.</returns>
-    public DateTimeOffset Run()
+    /// <param name="isLast">Whether the node is stopping, so no file may be found late.</param>
+    /// <returns>The time before which every change is at the target, except for the files that
+    /// <see cref="FileSearch"/> finds late.</returns>
+    public DateTimeOffset Run(bool isLast = false)
     {
         RequireOutside();
         if (LostFiles.WhyNotCopy(dataDirectory) is { } why)
@@ -62,20 +64,27 @@ internal sealed class Shipment(
         Target.Require();
         DateTimeOffset at = wall.GetUtcNow();
         _logs.ForEach(each => each.ForgetOld(at));
-        if (_number < 0
-            || IsGenerationFull
-            || _logs.Count != Databases.Count()
-            || _logs.Exists(each => each.MissesTables)
-            || !Target.Has(_generation!, _number)
-            || !TryShipChanges(at))
+        if (_writer is null)
+        {
+            Resume(at);
+        }
+
+        if (!CanContinue(at) || !TryShipChanges(at, isLast))
         {
             ShipAll(at);
         }
 
-        Target.WriteHead(HeaderOf(_number, at) with { History = _history });
+        _writer!.WriteHead(HeaderOf(_number, at) with { History = _history });
+        if (!isLast && !CheckSome(at))
+        {
+            // The intact head lets the damaged generation be deleted once it is replaced.
+            Dispose();
+            return Run();
+        }
+
         if (_deletedAt is not { } last || wall.GetElapsedTime(last) >= s_deletePeriod)
         {
-            Diverged = Target.DeleteOld(_generation!, _history, _replaced, at);
+            Diverged = Target.DeleteOld(_writer.Name, _history!, _replaced, at);
             _replaced.Clear();
             _deletedAt = wall.GetTimestamp();
         }
@@ -106,63 +115,129 @@ internal sealed class Shipment(
     private SegmentHeader HeaderOf(long number, DateTimeOffset at)
     {
         (string lineage, long position) = ChangeLog.PlaceOf(_logs);
-        return new(_generation!, number, at, lineage, position);
+        return new(_writer!.Name, number, at, lineage, position);
     }
 
-    private void ShipAll(DateTimeOffset at)
+    private void OpenLogs(DateTimeOffset at, Dictionary<string, string> places)
     {
-        if (_number >= 0)
-        {
-            _replaced.Add(_generation!);
-            (_generation, _number) = (null, -1);
-        }
-
-        // A failed attempt is repeated in the same folder.
-        _generation ??= Target.NewName(at);
-        Target.Create(_generation);
         Dispose();
         foreach (string name in Databases)
         {
             _logs.Add(new ChangeLog(dataDirectory, name));
-            _logs[^1].Restart(ChangesMax, at);
-            _logs[^1].ForgetOld(at);
+            _logs[^1].Restart(ChangesMax, at, places.GetValueOrDefault(name));
+        }
+    }
+
+    /// <summary>Takes up the last start's generation, if this data provably continues it.</summary>
+    private void Resume(DateTimeOffset at)
+    {
+        try
+        {
+            ShippedPlace place = ShippedPlace.Load(dataDirectory);
+            OpenLogs(at, place.Places);
+            if (_logs.Count != place.Places.Count
+                || _logs.Exists(each => each.IsFull)
+                || !ShippedBlocks.Has(Main, place.Block)
+                || !HistoryRecord.Inspect(dataDirectory).Contains(DataHistory.Parse(place.History)))
+            {
+                return;
+            }
+
+            GenerationWriter writer = new(directory, place.Generation, Key);
+            _files.Restart(writer.ReadFileList(place.Number));
+            _blocks.Restart(place.Block);
+            if (writer.TryTakeOver(place))
+            {
+                (place with { Writer = writer.Id }).Save(dataDirectory);
+                (_writer, _number, _life) = (writer, place.Number, place.Life);
+            }
+        }
+        catch (Exception failure) when (Files.IsFailure(failure)
+            || failure is InvalidDataException or JsonException or StoreFailedException)
+        {
+            // A full copy needs none of this, and reports a failure that lasts.
+        }
+    }
+
+    private bool CanContinue(DateTimeOffset at)
+    {
+        if (_number is < 0 or >= ShippingLimits.SegmentsMax
+            || _logs.Count != Databases.Count()
+            || _logs.Exists(each => each.MissesTables))
+        {
+            return false;
         }
 
+        _life = _life!.AfterErasure(ErasureMark.Read(Main));
+        return !_life.IsOver(at) && _writer!.IsHeld && _writer.Has(_number);
+    }
+
+    /// <summary>Continues the generation's daily check. Returns false if it finds damage.</summary>
+    private bool CheckSome(DateTimeOffset at)
+    {
+        for (int i = 0; i < ShippingLimits.CheckedSegmentsMax && _life!.NeedsCheck(at); i++)
+        {
+            if (!_writer!.IsIntact(_nextToCheck))
+            {
+                return false;
+            }
+
+            if (++_nextToCheck > _number)
+            {
+                (_life, _nextToCheck) = (_life with { CheckedAt = at }, 0);
+            }
+        }
+
+        return true;
+    }
+
+    private void ShipAll(DateTimeOffset at)
+    {
+        if (_number >= 0 && _writer!.IsHeld)
+        {
+            _replaced.Add(_writer.Name);
+        }
+
+        // A failed attempt is repeated in the same folder.
+        if (_number >= 0 || _writer?.Key != Key)
+        {
+            _writer = new(directory, Target.NewName(at), Key);
+        }
+
+        (_number, _nextToCheck, _deletedAt) = (-1, 0, null);
+        _writer.Create();
+        OpenLogs(at, []);
+        _logs.ForEach(each => each.ForgetOld(at));
+
         // A target that cannot be written fails here, before the databases are read.
-        Target.WriteHead(HeaderOf(-1, at));
+        _writer.WriteHead(HeaderOf(-1, at));
+        _life = GenerationLife.Begin(at, ErasureMark.Read(Main));
         _files.Restart();
         _blocks.Restart();
         _files.Scan();
-        _bytesLeft = Math.Max(Ship(0, at)!.Value, ShippingLimits.ChangeBytesMax);
-        (_begunAt, _deletedAt) = (wall.GetTimestamp(), null);
+        TryShip(0, at);
     }
 
     /// <summary>Returns false if only a full copy can bring the target up to date.</summary>
-    private bool TryShipChanges(DateTimeOffset at)
+    private bool TryShipChanges(DateTimeOffset at, bool isLast)
     {
-        if (!_files.Scan()
-            && !_logs.Exists(each => each.HasChanges)
-            && !_blocks.HasChanges(Main))
-        {
-            return true;
-        }
-
-        long? bytes = Ship(_number + 1, at);
-        _bytesLeft -= bytes ?? 0;
-        return bytes is not null;
+        bool hasChanges = _files.Scan(isThorough: isLast)
+            || _history is null
+            || _logs.Exists(each => each.HasChanges)
+            || _blocks.HasChanges(Main);
+        return !hasChanges || TryShip(_number + 1, at);
     }
 
     /// <summary>
     /// Writes a segment to a local file first. A target that hangs then keeps no database snapshot
     /// open, which would let the write-ahead log grow.
     /// </summary>
-    /// <returns>The segment's size; null if changes were trimmed before they were shipped.
-    /// </returns>
-    private long? Ship(long number, DateTimeOffset at)
+    /// <returns>False if changes were trimmed before they were shipped.</returns>
+    private bool TryShip(long number, DateTimeOffset at)
     {
         using FileStream spool = CreateSpool(dataDirectory);
         bool isWhole = true;
-        DataHistory reached = _history;
+        DataHistory reached = DataHistory.Empty;
         Key.Write(
             spool,
             HeaderOf(number, at),
@@ -178,16 +253,25 @@ internal sealed class Shipment(
             () => RequireRoom(dataDirectory));
         if (!isWhole)
         {
-            return null;
+            return false;
         }
 
         spool.Position = 0;
-        Target.WriteSegment(_generation!, number, spool);
+        _writer!.WriteSegment(number, spool);
         _files.Acknowledge();
         _blocks.Acknowledge();
         _logs.ForEach(each => each.Acknowledge());
-        (_number, _history) = (number, reached);
-        return spool.Length;
+        (_number, _history, _life) = (number, reached, _life!.AfterSegment(number, spool.Length));
+        new ShippedPlace(
+            _writer.Name, _writer.Id, number, reached.Tip.ToString(),
+            _logs.ToDictionary(each => each.Name, each => each.Place), _blocks.Place, _life)
+            .Save(dataDirectory);
+        if (number % ShippingLimits.UnlistedSegmentsMax == 0)
+        {
+            _writer.WriteFileList(HeaderOf(number, at), _files.Shipped);
+        }
+
+        return true;
     }
 
     /// <summary>Creates a temporary file on the data disk.</summary>

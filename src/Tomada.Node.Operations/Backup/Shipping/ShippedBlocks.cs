@@ -3,37 +3,45 @@ using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Backup.Shipping;
 
+/// <summary>The height and the checksum of a shipped block.</summary>
+internal sealed record BlockPlace(long Height, string? Checksum);
+
 /// <summary>Ships the blocks of a sole member, because no peer has a copy of them.</summary>
 /// <param name="isSoleMember">Returns whether the company is the network's only member.</param>
 internal sealed class ShippedBlocks(Func<bool> isSoleMember)
 {
     private const int BlocksPerRead = 16;
 
-    // Null while no block of this generation is shipped.
-    private long? _shipped;
-    private long? _written;
+    private BlockPlace? _written;
 
-    public bool HasChanges(SqliteConnection db) => isSoleMember() && Tip(db) > (_shipped ?? 0);
+    /// <summary>The newest shipped block; null while this generation has none.</summary>
+    public BlockPlace? Place { get; private set; }
 
-    public void Restart() => (_shipped, _written) = (null, null);
+    /// <summary>Returns whether the chain still has a block. A recovery can abandon it.</summary>
+    public static bool Has(SqliteConnection db, BlockPlace? place) =>
+        place is null || PlaceAt(db, place.Height) == place;
+
+    public bool HasChanges(SqliteConnection db) => isSoleMember() && Tip(db) > (Place?.Height ?? 0);
+
+    public void Restart(BlockPlace? place = null) => Place = place;
 
     public void Write(SqliteConnection db, SegmentWriter segment)
     {
-        _written = _shipped;
+        _written = Place;
         if (!HasChanges(db))
         {
             return;
         }
 
         long tip = Tip(db);
-        _written ??= BelowNewest(db);
-        while (_written < tip && Read(db, _written.Value, tip) is [.., var last] blocks)
+        long height = Place?.Height ?? BelowNewest(db);
+        while (height < tip && Read(db, height, tip) is [.., var last] blocks)
         {
             blocks.ForEach(segment.Write);
-            _written = last.Height;
+            height = last.Height;
         }
 
-        _written = tip;
+        _written = PlaceAt(db, tip);
     }
 
     /// <summary>Writes every block above a height.</summary>
@@ -46,7 +54,11 @@ internal sealed class ShippedBlocks(Func<bool> isSoleMember)
         }
     }
 
-    public void Acknowledge() => _shipped = _written;
+    public void Acknowledge() => Place = _written;
+
+    private static BlockPlace PlaceAt(SqliteConnection db, long height) => new(height, db.Select(
+        "SELECT hex(sha256) FROM blocks WHERE height = ?1", row => row.GetString(0), height)
+        .SingleOrDefault());
 
     private static long Tip(SqliteConnection db) =>
         db.Number("SELECT ifnull(max(height), 0) FROM blocks");

@@ -1,21 +1,28 @@
-using Tomada.Node.Keys;
+using System.Buffers.Text;
+using System.Security.Cryptography;
 using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Backup.Shipping;
 
-/// <summary>Finds the essential files of a data directory that have changed.</summary>
+/// <summary>Ships the essential files of a data directory that differ from the reader's.</summary>
 /// <param name="dataDirectory">The directory.</param>
+/// <param name="wall">Paces the search.</param>
 /// <param name="includes">Selects among those files by their paths. Default: all of them.</param>
-internal sealed class ShippedFiles(string dataDirectory, Func<string, bool>? includes = null)
+internal sealed class ShippedFiles(
+    string dataDirectory, TimeProvider wall, Func<string, bool>? includes = null)
 {
-    // Guards against a cycle of symbolic links.
-    private const int DepthMax = 8;
+    private const int HashBytes = 16;
 
-    // A file can change again without a new time, so a recent one is shipped once more.
-    private static readonly TimeSpan s_timeResolution = TimeSpan.FromMilliseconds(50);
+    // The files that may differ, and whether each exists.
+    private Dictionary<string, bool> _pending = [];
 
-    private Dictionary<string, Stamp> _shipped = [];
-    private Dictionary<string, Stamp> _found = [];
+    // Their hashes in the last segment; null for a deleted file.
+    private Dictionary<string, string?> _written = [];
+    private Dictionary<string, string> _shipped = [];
+    private FileSearch? _search;
+
+    /// <summary>The hash of each file that the reader has, by its path.</summary>
+    public IReadOnlyDictionary<string, string> Shipped => _shipped;
 
     /// <summary>Returns whether a path is a file that is shipped.</summary>
     public static bool IsShipped(string path) =>
@@ -24,112 +31,104 @@ internal sealed class ShippedFiles(string dataDirectory, Func<string, bool>? inc
         && !path.Split('/', '\\').Contains("..");
 
     /// <summary>Lists the shipped files of a directory by their relative paths.</summary>
-    public static IEnumerable<(string Path, FileInfo File)> List(string directory) =>
-        List(new DirectoryInfo(directory), "", DepthMax);
-
-    /// <summary>Looks at all files, and returns whether any differs from what was shipped.
-    /// </summary>
-    public bool Scan()
+    public static IEnumerable<(string Path, FileInfo File)> List(string directory)
     {
-        DateTime now = DateTime.UtcNow;
-        _found = List(dataDirectory).Where(x => includes?.Invoke(x.Path) != false).ToDictionary(
-            each => each.Path,
-            each => new Stamp(
-                each.File.Length, each.File.LastWriteTimeUtc,
-                (now - each.File.LastWriteTimeUtc).Duration() < s_timeResolution));
-        return _found.Count != _shipped.Count || _found.Keys.Any(IsChanged);
+        List<string> paths = [];
+        new FileSearch(directory, TimeProvider.System, (path, _) => paths.Add(path))
+            .Run(isThorough: true);
+        return paths.Select(path => (path, new FileInfo(Path.Combine(directory, path))));
     }
 
-    /// <summary>Makes the next <see cref="Write"/> include every file.</summary>
-    public void Restart() => _shipped = [];
+    public static string Hash(byte[] content) =>
+        Base64Url.EncodeToString(SHA256.HashData(content).AsSpan(0, HashBytes));
 
-    /// <summary>Writes the changes that the last <see cref="Scan"/> found.</summary>
-    public void Write(SegmentWriter segment)
-    {
-        foreach (string path in _found.Keys.Where(IsChanged).ToArray())
-        {
-            try
-            {
-                segment.Write(Read(path));
-            }
-            catch (IOException gone)
-                when (gone is FileNotFoundException or DirectoryNotFoundException)
-            {
-                _found.Remove(path);
-            }
-        }
-
-        foreach (string path in _shipped.Keys.Except(_found.Keys))
-        {
-            segment.Write(new ShippedEvent.FileDeleted(path));
-        }
-    }
-
-    /// <summary>Records that the last <see cref="Write"/> has reached the target.</summary>
-    public void Acknowledge() => _shipped = _found;
-
-    private static IEnumerable<(string, FileInfo)> List(
-        DirectoryInfo folder, string prefix, int depth)
-    {
-        foreach (FileSystemInfo entry in EntriesOf(folder))
-        {
-            string path = prefix + entry.Name;
-            if (path == ReplacementKeys.WaitingPath)
-            {
-                // Until the switch, a thief with the old keys can read everything that is shipped.
-                continue;
-            }
-
-            if (entry is DirectoryInfo inner && depth > 0 && IsShipped(path + "/file"))
-            {
-                foreach ((string, FileInfo) each in List(inner, path + "/", depth - 1))
-                {
-                    yield return each;
-                }
-            }
-            else if (entry is FileInfo && IsShipped(path) && Follow(entry) is { Exists: true } file)
-            {
-                yield return (path, file);
-            }
-        }
-    }
-
-    private static FileInfo? Follow(FileSystemInfo entry) =>
-        (entry.LinkTarget is null ? entry : entry.ResolveLinkTarget(returnFinalTarget: true))
-            as FileInfo;
-
-    private static FileSystemInfo[] EntriesOf(DirectoryInfo folder)
+    /// <summary>Reads a file; null if it has just been deleted.</summary>
+    public static byte[]? TryRead(string path)
     {
         try
         {
-            return folder.GetFileSystemInfos();
+            using FileStream file = new(
+                path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            if (file.Length > ShippingLimits.ValueBytesMax)
+            {
+                throw new IOException(
+                    $"{file.Name} has {file.Length} bytes; the limit is "
+                    + $"{ShippingLimits.ValueBytesMax}. Move it out of the data directory.");
+            }
+
+            using MemoryStream content = new();
+            file.CopyTo(content);
+            return content.ToArray();
         }
-        catch (DirectoryNotFoundException)
+        catch (IOException gone) when (gone is FileNotFoundException or DirectoryNotFoundException)
         {
-            // A charging station was just removed.
-            return [];
+            return null;
         }
     }
 
-    private bool IsChanged(string path) =>
-        !_shipped.TryGetValue(path, out Stamp before) || before.IsRecent || before != _found[path];
-
-    private ShippedEvent.FileContent Read(string path)
+    /// <summary>Returns whether any file may differ from what was shipped.</summary>
+    /// <inheritdoc cref="FileSearch.Run"/>
+    public bool Scan(bool isThorough = false)
     {
-        using FileStream file = new(
-            Path.Combine(dataDirectory, path), FileMode.Open, FileAccess.Read,
-            FileShare.ReadWrite | FileShare.Delete);
-        if (file.Length > ShippingLimits.ValueBytesMax)
+        _search ??= new(dataDirectory, wall, (path, exists) =>
         {
-            throw new IOException(
-                $"{file.Name} has {file.Length} bytes; the limit is "
-                + $"{ShippingLimits.ValueBytesMax}. Move it out of the data directory.");
-        }
-
-        using MemoryStream content = new();
-        file.CopyTo(content);
-        return new ShippedEvent.FileContent(path, content.ToArray());
+            if (includes?.Invoke(path) != false)
+            {
+                _pending[path] = exists;
+            }
+        });
+        _search.Run(isThorough);
+        return _pending.Count > 0;
     }
 
-    private readonly record struct Stamp(long Length, DateTime ChangedAt, bool IsRecent);
+    /// <summary>Makes the next <see cref="Scan"/> and <see cref="Write"/> compare every file.
+    /// </summary>
+    /// <param name="shipped">The hashes of the reader's files. Default: it has none.</param>
+    public void Restart(Dictionary<string, string>? shipped = null)
+    {
+        (_search, _shipped) = (null, new(shipped ?? []));
+        _pending = _shipped.ToDictionary(each => each.Key, _ => false);
+    }
+
+    /// <summary>Writes the changes that were found and are not acknowledged.</summary>
+    public void Write(SegmentWriter segment)
+    {
+        _written = [];
+
+        // Deletions go last, so that a renamed key always exists under one of its names.
+        foreach ((string path, bool exists) in _pending.OrderByDescending(each => each.Value))
+        {
+            byte[]? content = exists ? TryRead(Path.Combine(dataDirectory, path)) : null;
+            string? hash = _written[path] = content is null ? null : Hash(content);
+            if (hash != _shipped.GetValueOrDefault(path))
+            {
+                segment.Write(content is null
+                    ? new ShippedEvent.FileDeleted(path)
+                    : new ShippedEvent.FileContent(path, content));
+            }
+        }
+    }
+
+    /// <summary>
+    /// Records that the last <see cref="Write"/> has reached the target. No <see cref="Scan"/> may
+    /// lie between the two.
+    /// </summary>
+    public void Acknowledge()
+    {
+        foreach ((string path, string? hash) in _written)
+        {
+            if (hash is null)
+            {
+                _shipped.Remove(path);
+            }
+            else
+            {
+                _shipped[path] = hash;
+            }
+        }
+
+        // A file that vanished after the search could return with its old time.
+        _pending = _pending.Where(each => each.Value && _written[each.Key] is null).ToDictionary();
+        _written = [];
+    }
 }

@@ -189,7 +189,8 @@ internal sealed record ShippedGeneration(
         }
     }
 
-    private static SegmentHeader? TryRead(EventKey key, string folder, string name, out string? why)
+    /// <summary>Reads a whole file, and returns its header; null if it is unusable.</summary>
+    public static SegmentHeader? TryRead(EventKey key, string folder, string name, out string? why)
     {
         string path = Path.Combine(folder, name);
         try

@@ -10,13 +10,39 @@ public static class ShippingLimits
     public const int ChangesMax = 100_000;
 
     /// <summary>Files in one generation. The node then starts the next one.</summary>
-    public const int SegmentsMax = 20_000;
+    public const int SegmentsMax = 1_000_000;
 
     /// <summary>
     /// Bytes of changes in one generation, or the size of its full copy if that is larger. The
     /// node then starts the next generation.
     /// </summary>
     public const long ChangeBytesMax = 256L << 20;
+
+    /// <summary>A smaller file of changes counts as this size, because each slows a restore.
+    /// </summary>
+    public const int SegmentBytesMin = 16 << 10;
+
+    /// <summary>Segments between two lists of the shipped files. A start reads the later ones.
+    /// </summary>
+    public const int UnlistedSegmentsMax = 1_000;
+
+    /// <summary>Segments that the check of a generation reads between two shipments.</summary>
+    public const int CheckedSegmentsMax = 100;
+
+    /// <summary>
+    /// Folders of charging stations that are checked for changes each second, also for a standby.
+    /// With more folders, a changed file is found later.
+    /// </summary>
+    public const int FolderChecksMax = 5_000;
+
+    /// <summary>Folders that a search checks, however soon it follows the last one.</summary>
+    public const int FolderChecksMin = 256;
+
+    /// <summary>
+    /// Folders of charging stations in which one shipment also finds files that were edited in
+    /// place. The next shipment continues with the next folders.
+    /// </summary>
+    public const int SweptFoldersMax = 16;
 
     /// <summary>Generations from earlier starts of the node that are kept. Older ones are deleted.
     /// </summary>
@@ -52,9 +78,19 @@ public static class ShippingLimits
     /// <summary>How long a stopping node waits for its last shipment.</summary>
     public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>How often the node reads its generation. It replaces a damaged one.</summary>
+    public static readonly TimeSpan CheckPeriod = TimeSpan.FromHours(24);
+
     /// <summary>
-    /// How long the node writes to one generation, and how long it keeps one from an earlier
-    /// start. Erased data leaves the shipped files within twice this time.
+    /// The time from a driver's erasure to the next generation, which also covers later erasures.
     /// </summary>
+    public static readonly TimeSpan ErasureDelay = TimeSpan.FromHours(24);
+
+    /// <summary>
+    /// How long the node writes to one generation, so that expired records also leave the files.
+    /// </summary>
+    public static readonly TimeSpan GenerationAgeMax = TimeSpan.FromDays(30);
+
+    /// <summary>How long the node keeps a generation that it could not continue.</summary>
     public static readonly TimeSpan GenerationAge = TimeSpan.FromHours(24);
 }

@@ -1,0 +1,96 @@
+using Microsoft.Extensions.Time.Testing;
+using Tomada.Common;
+using Tomada.Node.Backup.Shipping;
+
+namespace Tomada.Node.Operations.Tests.Standby;
+
+public sealed class FileSearchTests : IDisposable
+{
+    private const int Stations = ShippingLimits.FolderChecksMin + 50;
+
+    private readonly TempDirectory _data = new();
+    private readonly FakeTimeProvider _wall = new();
+    private readonly Dictionary<string, bool> _found = [];
+    private readonly FileSearch _search;
+    private readonly string[] _keys;
+
+    public FileSearchTests()
+    {
+        _keys = [.. Enumerable.Range(0, Stations).Select(at => Add($"cp-{at}"))];
+        foreach (FileSystemInfo each in
+            new DirectoryInfo(_data.Path).GetFileSystemInfos("*", SearchOption.AllDirectories))
+        {
+            each.LastWriteTimeUtc = DateTime.UnixEpoch;
+        }
+
+        _search = new(_data.Path, _wall, (path, exists) => _found[path] = exists);
+        Search();
+        Assert.Equal(Stations, _found.Count);
+        _found.Clear();
+    }
+
+    public void Dispose() => _data.Dispose();
+
+    [Fact]
+    public void Replaced_and_deleted_files_are_found_within_a_second()
+    {
+        Search();
+        Assert.Empty(_found);
+        File.Delete(_keys[0]);
+        Array.ForEach(_keys[1..], key => AtomicFile.Write(key, "new"u8));
+
+        Search();
+
+        Assert.Equal(Stations - 1, _found.Count(each => each.Value));
+        Assert.False(_found["ocpp/chargers/cp-0/key"]);
+    }
+
+    [Fact]
+    public void New_and_removed_stations_are_found_at_once()
+    {
+        Add("new");
+        Directory.Delete(Path.GetDirectoryName(_keys[0])!, recursive: true);
+
+        _search.Run(isThorough: false);
+
+        Assert.True(_found["ocpp/chargers/new/key"]);
+        Assert.False(_found["ocpp/chargers/cp-0/key"]);
+    }
+
+    [Fact]
+    public void A_search_lists_few_unchanged_folders_and_the_sweep_reaches_all()
+    {
+        Array.ForEach(_keys, key => File.AppendAllText(key, "edited"));
+        Search();
+        Assert.InRange(_found.Count, 1, ShippingLimits.SweptFoldersMax);
+
+        for (int i = 0; i < Stations / ShippingLimits.SweptFoldersMax; i++)
+        {
+            Search();
+        }
+
+        Assert.Equal(Stations, _found.Count);
+    }
+
+    [Fact]
+    public void A_thorough_search_misses_nothing()
+    {
+        Array.ForEach(_keys, key => File.AppendAllText(key, "edited"));
+        _search.Run(isThorough: true);
+        Assert.Equal(Stations, _found.Count);
+    }
+
+    private string Add(string station)
+    {
+        string folder = Path.Combine(_data.Path, FileSearch.Chargers, station);
+        string key = Path.Combine(Directory.CreateDirectory(folder).FullName, "key");
+        File.WriteAllText(key, "old");
+        return key;
+    }
+
+    private void Search()
+    {
+        _wall.Advance(TimeSpan.FromSeconds(1));
+        _search.Run(isThorough: false);
+    }
+}
