@@ -24,10 +24,10 @@ internal sealed class CopiedPlaces
     public bool HasDamage => !_damaged.IsEmpty;
 
     /// <summary>Reads a directory's places. A small database must also be intact.</summary>
-    public static CopiedPlaces Load(string directory)
+    public static CopiedPlaces Load(string directory, bool exceptGateway = false)
     {
         CopiedPlaces loaded = new();
-        foreach (string name in ShippedTables.In(directory))
+        foreach (string name in ShippedTables.In(directory, exceptGateway))
         {
             loaded._places[name] = TryRead(Path.Combine(directory, name));
         }

@@ -128,10 +128,13 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
         }
     }
 
+    private IEnumerable<string> DatabasesFor(EventsRequest request) =>
+        ShippedTables.In(dataDirectory, exceptGateway: request.HasGateway);
+
     private bool CanContinue(EventsRequest request) =>
         _applied is { } applied
         && applied.Cursor == request.Cursor
-        && _logs.Select(each => each.Name).SequenceEqual(ShippedTables.In(dataDirectory))
+        && _logs.Select(each => each.Name).SequenceEqual(DatabasesFor(request))
         && !_logs.Exists(each => each.MissesTables);
 
     private Segment? TryWriteChanges(
@@ -149,7 +152,7 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
     {
         RequireContained(request);
         Dispose();
-        string[] names = [.. ShippedTables.In(dataDirectory)];
+        string[] names = [.. DatabasesFor(request)];
 
         // Only a full copy removes a database. A standby that has changed its own data has left
         // only its place in node.db.

@@ -128,7 +128,8 @@ internal sealed class EventReceiver : EventApplier
 
     private void DeleteUnlistedDatabases()
     {
-        foreach (string name in ShippedTables.In(_directory).Except([StoreFile.Name, .. _written]))
+        foreach (string name in
+            ShippedTables.In(_directory).Where(IsOwn).Except([StoreFile.Name, .. _written]))
         {
             SqliteFiles.Delete(PathOf(name));
         }
@@ -142,10 +143,14 @@ internal sealed class EventReceiver : EventApplier
     private bool IsOwn(string path) =>
         EventFeed.IsShared(path) && !_foreign.Contains(path.Split('/')[0]);
 
+    /// <summary>A gateway can start between the request and its segment.</summary>
+    protected override bool Accepts(string database) => IsOwn(database);
+
     /// <summary>Builds a database beside the old one, which stays usable until the end.</summary>
     protected override void Create(ShippedEvent.Schema schema)
     {
         string draft = PathOf(schema.Database) + DraftSuffix;
+        PrivateFiles.CreateDirectory(Path.GetDirectoryName(draft)!);
         SqliteFiles.Delete(draft);
         _written.Add(schema.Database);
         Open(schema.Database, draft, SqliteOpenMode.ReadWriteCreate).RunScript(schema.Sql);

@@ -68,11 +68,13 @@ public sealed record PromoteRequest(bool Force, bool Review);
 /// </param>
 /// <param name="CanListFiles">Whether it answers <see cref="EventFeed.FilesWantedText"/>.</param>
 /// <param name="Files">That answer: the hash of each of its files, by path.</param>
+/// <param name="HasGateway">Whether its gateway folder is in use, so that it wants no copy of the
+/// gateway's database.</param>
 internal sealed record EventsRequest(
     long Generation, string? Cursor, string? Ticket = null, long Height = 0, string? Block = null,
     string? History = null, string? Pass = null, string? Invitation = null,
     Dictionary<string, string?>? Places = null, bool CanListFiles = false,
-    Dictionary<string, string>? Files = null);
+    Dictionary<string, string>? Files = null, bool HasGateway = false);
 
 /// <summary>What the successor must know before it uses the released voting key.</summary>
 /// <param name="Height">The old node has deleted its votes up to this block.</param>

@@ -42,7 +42,7 @@ internal sealed partial class StandbyRole(PairNode node)
         _contact = new(node.Wall);
         Takeover.StandBy(node);
         _history = HistoryRecord.Inspect(node.DataDirectory);
-        _places = CopiedPlaces.Load(node.DataDirectory);
+        _places = CopiedPlaces.Load(node.DataDirectory, Takeover.HasGateway(node));
         LogStandby(node.Logger, node.PartnerName);
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -216,7 +216,8 @@ internal sealed partial class StandbyRole(PairNode node)
         Download download = await DownloadAsync(
             new EventsRequest(
                 active.Generation, Cursor, null, height, block, _history!.Tip.ToString(),
-                node.Role.Pass, store.Read(Admission.Read), _places.ToDictionary()),
+                node.Role.Pass, store.Read(Admission.Read), _places.ToDictionary(),
+                HasGateway: Takeover.HasGateway(node)),
             stop);
         if (download.HasSegment)
         {
@@ -276,7 +277,7 @@ internal sealed partial class StandbyRole(PairNode node)
         Download last = await node.Partner.EventsAsync(
             new EventsRequest(
                 other.Generation, Cursor, ticket, height, Pass: node.Role.Pass,
-                Places: _places.ToDictionary()),
+                Places: _places.ToDictionary(), HasGateway: Takeover.HasGateway(node)),
             Takeover.SegmentPath(node),
             stop);
         Invariant.Require(last is { HasSegment: true, Terms: not null }, "a handover has terms");

@@ -16,7 +16,7 @@ namespace Tomada.Node.Standby;
 /// </summary>
 internal static partial class Takeover
 {
-    private const string GatewayFolder = "ocpp";
+    private const string GatewayFolder = GatewayDatabase.Folder;
 
     public static string SegmentPath(PairNode node) =>
         Path.Combine(node.DataDirectory, EventReceiver.FileName);
@@ -26,13 +26,17 @@ internal static partial class Takeover
     public static bool IsUnusable(Exception failure) =>
         failure is InvalidDataException or InvariantBrokenException || Files.IsFailure(failure);
 
+    /// <summary>Returns whether another process writes the gateway's folder.</summary>
+    public static bool HasGateway(PairNode node) =>
+        FindForeignFolders(node).Contains(GatewayFolder);
+
     /// <summary>Prepares each start of a standby.</summary>
     public static void StandBy(PairNode node)
     {
         using DataLock held = DataLock.Take(node.DataDirectory);
         InstanceFile.MarkStale(node.DataDirectory, node.Role.Generation);
         using Database file = node.Host.OpenFile();
-        ChangeLog.RemoveAll(node.DataDirectory);
+        ChangeLog.RemoveAll(node.DataDirectory, exceptGateway: HasGateway(node));
         file.Write(new HistoryRecord(HistoryRecord.Inspect(node.DataDirectory)).Write);
         file.Write(Forfeit);
         TryApplyLeftover(node, file);
@@ -92,7 +96,7 @@ internal static partial class Takeover
         DateTimeOffset now = node.Wall.GetUtcNow();
         bool isTrusted = isWhole && wasCurrent && !promotion.Request.Review;
         node.Host.RecordRestore(new RestoreRecord(now, until ?? now, isTrusted));
-        if (!FindForeignFolders(node).Contains(GatewayFolder))
+        if (!HasGateway(node))
         {
             RestoredNumbers.Skip(Path.Combine(node.DataDirectory, GatewayFolder), now);
         }
@@ -112,7 +116,8 @@ internal static partial class Takeover
     private static void Activate(PairNode node, string? ticket)
     {
         // The records describe the databases that this node had before it copied the other's.
-        foreach (DatabaseSpec spec in Databases.All)
+        foreach (DatabaseSpec spec in
+            Databases.All.Except(HasGateway(node) ? [GatewayDatabase.Spec] : []))
         {
             Revision.Forget(Path.Combine(node.DataDirectory, spec.FileName));
         }

@@ -65,6 +65,24 @@ public sealed class BackupMakerTests : IDisposable
             path => Assert.Equal(0, (int)File.GetUnixFileMode(path) & 0b000_111_111));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void An_open_gateway_database_is_backed_up_unless_another_machine_has_it(bool isRemote)
+    {
+        _site.Write("ocpp/gateway.host", isRemote ? [.. "another-machine"u8] : []);
+        DatabaseSpec spec = GatewayDatabase.Spec.WithSteps("CREATE TABLE probe (n INTEGER);");
+        using Database gateway = Database.Open(_site.Data, spec);
+        gateway.Write(db => db.Execute("INSERT INTO probe VALUES (7)"));
+
+        Assert.Equal(isRemote ? 1 : 0, _site.BackUp().Warnings.Count);
+        _site.Restore();
+
+        Directory.CreateDirectory(Path.Combine(_site.Target, GatewayDatabase.Folder));
+        using Database restored = Database.Open(_site.Target, spec);
+        Assert.Equal(isRemote ? 0 : 1, restored.Read(x => x.Number("SELECT count(*) FROM probe")));
+    }
+
     [Fact]
     public void All_databases_show_one_instant_although_they_are_written_during_the_backup()
     {

@@ -19,6 +19,7 @@ public sealed class EventFeedTests : IAsyncDisposable
     private CopiedPlaces _places = new();
     private string? _cursor;
     private bool _canListFiles = true;
+    private bool _hasGateway;
 
     public EventFeedTests()
     {
@@ -29,7 +30,7 @@ public sealed class EventFeedTests : IAsyncDisposable
 
     private EventsRequest Request => new(
         0, _cursor, History: HistoryRecord.Inspect(_standby).Tip.ToString(),
-        Places: _places.ToDictionary());
+        Places: _places.ToDictionary(), HasGateway: _hasGateway);
 
     private string SegmentPath => Path.Combine(_standby, EventReceiver.FileName);
 
@@ -441,6 +442,48 @@ public sealed class EventFeedTests : IAsyncDisposable
         _active.Store.Write(new StoreBatch { Meta = [new(Salvage.VotesLostKey, [1])] });
         VotingState.Release(_active.Data, "ticket", () => NodeStore.OpenFile(_active.Data, []));
         Assert.False(_active.Store.Read(db => VotingState.ReadTerms(db, "ticket")).HasAllVotes);
+    }
+
+    [Fact]
+    public void The_gateways_database_is_copied_and_resumes_outside_the_data_history()
+    {
+        Copy();
+        WriteGateway(_active.Data, "first");
+        Assert.Equal([GatewayDatabase.Name], CopyAndListWhole());
+        string history = $"{HistoryRecord.Inspect(_active.Data)}";
+
+        WriteGateway(_active.Data, "second");
+        Restart("standby");
+
+        Assert.Empty(CopyAndListWhole());
+        Assert.Contains("probe second", ShippingNode.Dump(_standby));
+        Assert.Equal(history, $"{HistoryRecord.Inspect(_active.Data)}");
+        Assert.Equal(history, $"{HistoryRecord.Inspect(_standby)}");
+    }
+
+    [Fact]
+    public void The_database_of_a_gateway_at_the_standby_is_left_alone()
+    {
+        WriteGateway(_active.Data, "active");
+        WriteGateway(_standby, "own");
+        Download();
+        Apply(foreign: GatewayDatabase.Folder);
+
+        _hasGateway = true;
+        WriteGateway(_active.Data, "later");
+        Assert.Empty(CopyAndListWhole());
+
+        Assert.Equal(
+            ["probe own"],
+            ShippingNode.Dump(_standby).FindAll(each => each.Split(' ')[0] == "probe"));
+    }
+
+    private static void WriteGateway(string data, string text)
+    {
+        Directory.CreateDirectory(Path.Combine(data, GatewayDatabase.Folder));
+        using Database gateway = Database.Open(
+            data, GatewayDatabase.Spec.WithSteps("CREATE TABLE probe (text TEXT PRIMARY KEY);"));
+        gateway.Write(db => db.Execute("INSERT INTO probe VALUES (?1)", text));
     }
 
     private void Enroll(string car) => _active.Registry.Enroll(DeviceKind.Car, car);

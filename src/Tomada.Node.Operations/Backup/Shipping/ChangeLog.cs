@@ -113,9 +113,9 @@ internal sealed class ChangeLog : IDisposable
         db.RunScript($"DROP TABLE IF EXISTS {PlaceTable}");
 
     /// <summary>Stops recording in all databases of a directory. The counters stay.</summary>
-    public static void RemoveAll(string dataDirectory)
+    public static void RemoveAll(string dataDirectory, bool exceptGateway = false)
     {
-        foreach (string name in ShippedTables.In(dataDirectory))
+        foreach (string name in ShippedTables.In(dataDirectory, exceptGateway))
         {
             using ChangeLog log = new(dataDirectory, name);
             log.Change(() => log.DropTriggers([])

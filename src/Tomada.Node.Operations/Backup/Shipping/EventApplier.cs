@@ -42,6 +42,9 @@ internal abstract class EventApplier : IDisposable
     /// <summary>Returns a database inside a write, and opens it if necessary.</summary>
     protected abstract SqliteConnection Open(string name);
 
+    /// <summary>Returns false for a database whose events are skipped.</summary>
+    protected virtual bool Accepts(string database) => true;
+
     protected abstract void Create(ShippedEvent.Schema schema);
 
     protected abstract void Write(ShippedEvent.FileContent file);
@@ -54,6 +57,10 @@ internal abstract class EventApplier : IDisposable
     {
         switch (shipped)
         {
+            case ShippedEvent.Schema schema when !Accepts(schema.Database):
+            case ShippedEvent.Table table when !Accepts(table.Database):
+                _database = null;
+                break;
             case ShippedEvent.Schema schema:
                 Create(schema);
                 break;
@@ -61,10 +68,10 @@ internal abstract class EventApplier : IDisposable
                 Select(table);
                 break;
             case ShippedEvent.Row row:
-                _database!.Execute(_insert, row.Values);
+                _database?.Execute(_insert, row.Values);
                 break;
             case ShippedEvent.RowDeleted row:
-                _database!.Execute(_delete, row.Key);
+                _database?.Execute(_delete, row.Key);
                 break;
             case ShippedEvent.FileContent file:
                 Write(file);

@@ -98,6 +98,7 @@ internal sealed class EventReplay(string staging, long? tip) : EventApplier
 
     protected override void Create(ShippedEvent.Schema schema)
     {
+        PrivateFiles.CreateDirectory(Path.GetDirectoryName(PathOf(schema.Database))!);
         SqliteFiles.Delete(PathOf(schema.Database));
         Open(schema.Database, SqliteOpenMode.ReadWriteCreate).RunScript(schema.Sql);
     }

@@ -65,14 +65,15 @@ internal static class ShippedTables
     };
 
     /// <summary>Lists the shipped databases that a data directory has.</summary>
-    public static IEnumerable<string> In(string dataDirectory) =>
+    public static IEnumerable<string> In(string dataDirectory, bool exceptGateway = false) =>
         Files.Where(each => File.Exists(Path.Combine(dataDirectory, each))
+            && !(exceptGateway && each == GatewayDatabase.Name)
             && !GatewayDatabase.IsRemote(dataDirectory, each));
 
     /// <summary>Lists those that only the node changes, and that therefore order its copies. A
     /// separate gateway keeps writing after a handover.</summary>
     public static IEnumerable<string> OfNode(string dataDirectory) =>
-        In(dataDirectory).Where(each => each != GatewayDatabase.Name);
+        In(dataDirectory, exceptGateway: true);
 
     /// <summary>Lists the tables of a database that are not shipped.</summary>
     /// <param name="database">Its file name.</param>
