@@ -99,6 +99,24 @@ public sealed class AdHocJournalTests : IDisposable
     }
 
     [Fact]
+    public void A_gateways_running_session_is_reported_again_before_it_disconnects()
+    {
+        AdHocJournal journal =
+            new(new StationFiles(_folder), new PowerSupply()) { StaysConnected = true };
+        ReportRequest report = Ended(0, Digest.Zero).Report with { Reason = null, Gateway = true };
+        journal.Add(new AdHocRecord(new AdHocState(), report));
+        AdHocRecord earlier = journal.TakeChanged()!;
+
+        journal.StaysConnected = false;
+        journal.MarkReported(earlier);
+        Assert.False(journal.IsDelivered);
+
+        journal.MarkReported(journal.TakeChanged()!);
+        journal.StaysConnected = false;
+        Assert.True(journal.IsDelivered);
+    }
+
+    [Fact]
     public void A_temporary_file_is_erased_and_a_damaged_one_is_named()
     {
         string folder = Directory.CreateDirectory(Path.Combine(_folder, "ad-hoc")).FullName;

@@ -82,6 +82,8 @@ public sealed record EnergyDoubt(string Why, long? ClaimedWh = null)
 /// <param name="Gateway">True if a gateway reports for the charging station.</param>
 /// <param name="TimeDoubt">In the final report, if the times are in doubt. This is the cause, for
 /// the CPO's staff.</param>
+/// <param name="WillRepeat">True if a gateway has these readings on disk, and repeats the report
+/// after every reconnection. The node may then reply before it stores them.</param>
 public sealed record ReportRequest(
     MessageId Session,
     EvseId Evse,
@@ -96,7 +98,8 @@ public sealed record ReportRequest(
     EnergyDoubt? Doubt = null,
     ImmutableArray<SignedValue>? SignedValues = null,
     bool? Gateway = null,
-    string? TimeDoubt = null) : IDeviceBody<ReportRequest>
+    string? TimeDoubt = null,
+    bool? WillRepeat = null) : IDeviceBody<ReportRequest>
 {
     public static JsonTypeInfo<ReportRequest> Json => DeviceJson.Default.ReportRequest;
 

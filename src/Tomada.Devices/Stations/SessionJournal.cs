@@ -209,8 +209,7 @@ internal sealed class SessionJournal
 
     private void AppendLine(string path, string line, bool sync = true)
     {
-        // The search for a standby's files looks only at folders whose time has changed.
-        Directory.SetLastWriteTimeUtc(_folder, TimeProvider.System.GetUtcNow().UtcDateTime);
+        TouchFolder();
         using FileStream file =
             new(path, FileMode.Append, FileAccess.Write, FileShare.Read, bufferSize: 0);
         long length = file.Length;
@@ -227,6 +226,19 @@ internal sealed class SessionJournal
             // After a restart, this line would hide the next message, which gets the same number.
             file.SetLength(length);
             throw;
+        }
+    }
+
+    /// <summary>The search for a standby's files looks first at folders with a new time.</summary>
+    private void TouchFolder()
+    {
+        try
+        {
+            Directory.SetLastWriteTimeUtc(_folder, TimeProvider.System.GetUtcNow().UtcDateTime);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            // Only the folder's owner may set its time. The search then finds the change later.
         }
     }
 

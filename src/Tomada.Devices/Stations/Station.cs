@@ -148,6 +148,10 @@ public sealed class Station : IAsyncDisposable
     /// <summary>Whether the node has every signed message and every ad hoc report.</summary>
     public bool IsDelivered => _journal.Unsent.Count == 0 && _adHoc.IsDelivered;
 
+    /// <summary>Sets whether a gateway keeps this station connected. Clear it, and wait for
+    /// <see cref="IsDelivered"/>, before you cut the network.</summary>
+    public void SetStaysConnected(bool stays) => _adHoc.StaysConnected = stays;
+
     /// <summary>Holds power back from a running session, or lets it flow again.</summary>
     public void HoldBack(EvseId evse, bool isHeld) => _sockets[evse].HoldBack(isHeld);
 

@@ -37,6 +37,9 @@ internal sealed class WriteQueue
 
     public bool IsIdle => _writes.Reader.Count == 0 && !_isWriting;
 
+    /// <summary>Completes once it is closed, and the last write is done.</summary>
+    public Task Closed => _writing;
+
     /// <summary>Queues a write, waiting for room if necessary.</summary>
     /// <param name="work">The statements. It must not wait for another write.</param>
     /// <param name="canReject">False if only SQLite can fail the statements. They then get no

@@ -11,8 +11,8 @@ internal sealed class UnsavedProgress<TKey, TValue>(TimeSpan interval)
     where TKey : notnull
     where TValue : class
 {
-    // Other writes to the database wait for at most this many rows.
-    private const int RowsPerWrite = 128;
+    /// <summary>Other writes to the database wait for at most this many rows.</summary>
+    public const int RowsPerWrite = 128;
 
     private readonly Lock _gate = new();
     private readonly Dictionary<TKey, TValue> _values = [];

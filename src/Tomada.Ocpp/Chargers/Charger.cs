@@ -247,6 +247,7 @@ internal sealed class Charger
             bool isHeard =
                 Interlocked.Read(ref _heardAt) != 0 && silent < _parts.Patience.SilenceMax;
             _connectors.SetSilent(!isHeard);
+            station.SetStaysConnected(isHeard);
             if ((isHeard || !station.IsDelivered) && !_isThere)
             {
                 _isThere = true;

@@ -75,6 +75,18 @@ public sealed class ProgressCrashTests
     });
 
     [Fact]
+    public Task A_gateways_report_that_it_will_not_repeat_is_synced() => PlayAsync(async world =>
+    {
+        ReportRequest report = await ReadAsync(world, await StartAsync(world, true), 1, 2, 3);
+
+        await world.Network.Time.RunAsync(
+            world.Network.Cpo.Reports.ReportAsync(report with { WillRepeat = null }));
+
+        await world.CrashAsync();
+        Assert.Equal(300, world.Sessions.Single().Last.EnergyWh);
+    });
+
+    [Fact]
     public Task Progress_is_saved_after_its_interval() => PlayAsync(async world =>
     {
         await ReadAsync(world, await StartAsync(world, true), 1, 2, 3);
@@ -156,7 +168,7 @@ public sealed class ProgressCrashTests
             "one", [evse], new(world.CardOf(1)), CancellationToken.None));
         ReportRequest report = new(
             new(Guid.CreateVersion7()), evse, ToLedger(network.Time.Now), [],
-            verdict.Reply!.Authorization, Gateway: isGateway);
+            verdict.Reply!.Authorization, Gateway: isGateway, WillRepeat: isGateway);
         await network.Time.RunAsync(network.Cpo.Reports.ReportAsync(report));
         return report;
     }

@@ -32,7 +32,6 @@ public sealed class ResumedShippingTests : IAsyncDisposable
     {
         _node.Restart();
         _node.Write("accounts.json", "new");
-        File.Delete(Path.Combine(_node.Data, "ocpp/chargers/cp-2/key"));
         Enroll("ana");
         _node.Ship();
 
@@ -77,6 +76,8 @@ public sealed class ResumedShippingTests : IAsyncDisposable
     [InlineData("older place")]
     [InlineData("missing segment")]
     [InlineData("torn list")]
+    [InlineData("torn head")]
+    [InlineData("lost file")]
     [InlineData("trimmed log")]
     [InlineData("no recording")]
     [InlineData("migration")]
@@ -93,6 +94,8 @@ public sealed class ResumedShippingTests : IAsyncDisposable
             "older place" => () => older.Save(_node.Data),
             "missing segment" => () => File.Delete(SegmentPath(0)),
             "torn list" => () => File.WriteAllText(Path.Combine(_first, "files"), "torn"),
+            "torn head" => () => File.WriteAllText(Path.Combine(_first, "head"), "torn"),
+            "lost file" => () => File.Delete(Path.Combine(_node.Data, "ocpp/chargers/cp-2/key")),
             "trimmed log" => () => _node.Store.Write(db => Enumerable.Range(0, 300).Sum(at =>
                 db.Execute("INSERT INTO restore_holds VALUES (1, 'a', NULL)")
                 + db.Execute("DELETE FROM restore_holds"))),

@@ -57,6 +57,22 @@ internal sealed class AdHocJournal
     public ImmutableArray<AdHocRecord> Open =>
         Read(() => _records.Values.Where(each => !each.IsEnded).ToImmutableArray());
 
+    /// <summary>
+    /// Whether the station stays connected, and so can repeat progress that the node has lost.
+    /// Otherwise the node must store the running sessions before they count as delivered.
+    /// </summary>
+    public bool StaysConnected
+    {
+        get => Volatile.Read(ref field);
+        set
+        {
+            if (Interlocked.Exchange(ref field, value) && !value)
+            {
+                RepeatProgress();
+            }
+        }
+    }
+
     /// <summary>Completes at the next change.</summary>
     public Task Changed => Read(() => _changed.Task);
 
@@ -131,7 +147,8 @@ internal sealed class AdHocJournal
         {
             foreach (AdHocRecord open in Open.Where(each => each.Report.Gateway == true))
             {
-                Index(open);
+                // The reply to an earlier report must not count for this copy.
+                Index(open with { Report = open.Report with { } });
             }
 
             Notify();

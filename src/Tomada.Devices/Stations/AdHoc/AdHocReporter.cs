@@ -59,7 +59,10 @@ internal sealed class AdHocReporter(AdHocJournal journal, NodeRequests node, Act
             return await AuthorizeAsync(record, card, ct).ConfigureAwait(false);
         }
 
-        Reply? reply = await node.ReportAsync(record.Report, ct).ConfigureAwait(false);
+        ReportRequest report = journal.StaysConnected && !record.IsEnded
+            ? record.Report with { WillRepeat = true }
+            : record.Report;
+        Reply? reply = await node.ReportAsync(report, ct).ConfigureAwait(false);
         if (reply is not { Ok: true })
         {
             Warn(record, reply?.Why ?? "the node did not respond");

@@ -37,6 +37,7 @@ internal sealed class ChargeIntake(
     /// <param name="ct">Canceled when the node stops.</param>
     public async Task ApplyAsync(ReceivedObject stored, ChargeFields? given, CancellationToken ct)
     {
+        await RecoverAsync();
         try
         {
             await (given is null
@@ -223,8 +224,7 @@ internal sealed class ChargeIntake(
         }
 
         // After a long outage, the next round prunes the bridge's copies.
-        await cpo.BackendReports.SaveAsync(
-            [.. running.Select(x => x.Id).Where(id => cpo.Store.FindUnsaved(id) is not null)]);
+        await cpo.BackendReports.SaveAsync(running.Select(each => each.Id));
     }
 
     private async Task<string?> RecoverAsync(Charge charge)

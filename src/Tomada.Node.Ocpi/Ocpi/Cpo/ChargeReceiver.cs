@@ -17,6 +17,7 @@ internal sealed class ChargeReceiver
     private const string Path = "{country_code}/{party_id}/{id}";
 
     private readonly ConcurrentDictionary<string, bool> _pulling = [];
+    private readonly ConcurrentDictionary<(OcpiParty, string), Task> _taking = [];
     private readonly OcpiContext _context;
     private readonly PayerFinder _payers;
     private readonly ChargeIntake _intake;
@@ -151,7 +152,32 @@ internal sealed class ChargeReceiver
         }
     }
 
+    /// <summary>An update replaces the one before, whose reading must be in its session by then.
+    /// </summary>
     private async Task TakeSessionAsync(
+        OcpiPartner partner, OcpiParty party, string id, JsonObject json, bool isPatch,
+        CancellationToken ct)
+    {
+        TaskCompletionSource taken = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        Task? earlier = null;
+        _ = _taking.AddOrUpdate((party, id), taken.Task, (_, last) =>
+        {
+            earlier = last;
+            return taken.Task;
+        });
+        try
+        {
+            await (earlier ?? Task.CompletedTask);
+            await StoreSessionAsync(partner, party, id, json, isPatch, ct);
+        }
+        finally
+        {
+            _taking.TryRemove(new((party, id), taken.Task));
+            taken.SetResult();
+        }
+    }
+
+    private async Task StoreSessionAsync(
         OcpiPartner partner, OcpiParty party, string id, JsonObject json, bool isPatch,
         CancellationToken ct)
     {

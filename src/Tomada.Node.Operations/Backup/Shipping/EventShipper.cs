@@ -27,6 +27,9 @@ internal sealed partial class EventShipper(
     /// <summary>Why the last attempt failed; null if it succeeded.</summary>
     public string? Failure => _failure;
 
+    /// <summary>Completes when a stopping node has saved what it kept in memory.</summary>
+    public Task LastWrites { get; init; } = Task.CompletedTask;
+
     /// <summary>Whether it is pausing until the next shipment is due.</summary>
     public bool IsIdle => _wait.IsIdle;
 
@@ -112,6 +115,9 @@ internal sealed partial class EventShipper(
             Task.WaitAny([pause], CancellationToken.None);
         }
 
+        Task.WaitAny(
+            [LastWrites.WaitAsync(ShippingLimits.StopTimeout / 2, CancellationToken.None)],
+            CancellationToken.None);
         ShipOnce(shipment, isLast: true);
     }
 

@@ -10,8 +10,8 @@ internal sealed record GenerationLife(
     DateTimeOffset BegunAt, DateTimeOffset CheckedAt, long BytesLeft, DateTimeOffset? Covered,
     DateTimeOffset? ErasedAt)
 {
-    // An erasure is noted when it begins, and then takes many writes in several databases.
-    private static readonly TimeSpan s_erasureTime = TimeSpan.FromHours(1);
+    // An erasure is noted when it begins, but a card's ID can wait a day for an offline CPO.
+    private static readonly TimeSpan s_erasureTime = TimeSpan.FromHours(25);
 
     public static GenerationLife Begin(DateTimeOffset now, DateTimeOffset? erasedAt) =>
         new(now, now, 0, (now - erasedAt)?.Duration() > s_erasureTime ? erasedAt : null, null);

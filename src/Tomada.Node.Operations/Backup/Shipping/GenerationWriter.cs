@@ -43,6 +43,13 @@ internal sealed class GenerationWriter(string directory, string name, EventKey k
             return false;
         }
 
+        // The head may be the only evidence of later segments that are missing.
+        if (ShippedGeneration.TryRead(key, Folder, EventTarget.HeadName, out _) is not { } head
+            || head.Number > place.Number)
+        {
+            return false;
+        }
+
         File.Delete(Path.Combine(DraftsOf(place.Writer), DraftName));
         Directory.Delete(DraftsOf(place.Writer));
         Create();

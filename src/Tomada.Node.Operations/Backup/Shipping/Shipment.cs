@@ -146,7 +146,7 @@ internal sealed class Shipment(
             GenerationWriter writer = new(directory, place.Generation, Key);
             _files.Restart(writer.ReadFileList(place.Number));
             _blocks.Restart(place.Block);
-            if (writer.TryTakeOver(place))
+            if (!_files.AreBehind(ShippedPlace.SavedAt(dataDirectory)) && writer.TryTakeOver(place))
             {
                 (place with { Writer = writer.Id }).Save(dataDirectory);
                 (_writer, _number, _life) = (writer, place.Number, place.Life);
@@ -164,6 +164,12 @@ internal sealed class Shipment(
         if (_number is < 0 or >= ShippingLimits.SegmentsMax
             || _logs.Count != Databases.Count()
             || _logs.Exists(each => each.MissesTables))
+        {
+            return false;
+        }
+
+        // A restore must not take a former sole member's blocks for the whole chain.
+        if (_blocks.Place is not null && !isSoleMember())
         {
             return false;
         }

@@ -13,6 +13,9 @@ internal sealed class ShippedFiles(
 {
     private const int HashBytes = 16;
 
+    // The search can find a change this much later.
+    private static readonly TimeSpan s_searchDelay = TimeSpan.FromMinutes(10);
+
     // The files that may differ, and whether each exists.
     private Dictionary<string, bool> _pending = [];
 
@@ -89,6 +92,16 @@ internal sealed class ShippedFiles(
         (_search, _shipped) = (null, new(shipped ?? []));
         _pending = _shipped.ToDictionary(each => each.Key, _ => false);
     }
+
+    /// <summary>Returns whether a shipped file is missing, or was replaced by an older one. The
+    /// reader's copy may then be the only good one.</summary>
+    public bool AreBehind(DateTime shippedAt) => _shipped.Any(each =>
+    {
+        string path = Path.Combine(dataDirectory, each.Key);
+        return TryRead(path) is not { } content
+            || (Hash(content) != each.Value
+                && shippedAt - File.GetLastWriteTimeUtc(path) > s_searchDelay);
+    });
 
     /// <summary>Writes the changes that were found and are not acknowledged.</summary>
     public void Write(SegmentWriter segment)

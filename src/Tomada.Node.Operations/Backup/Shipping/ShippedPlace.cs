@@ -27,6 +27,9 @@ internal sealed record ShippedPlace(
         File.ReadAllBytes(Path.Combine(dataDirectory, FileName)), ShippingJson.Default.ShippedPlace)
         ?? throw new JsonException();
 
+    public static DateTime SavedAt(string dataDirectory) =>
+        File.GetLastWriteTimeUtc(Path.Combine(dataDirectory, FileName));
+
     public void Save(string dataDirectory) => AtomicFile.Write(
         Path.Combine(dataDirectory, FileName),
         JsonSerializer.SerializeToUtf8Bytes(this, ShippingJson.Default.ShippedPlace));

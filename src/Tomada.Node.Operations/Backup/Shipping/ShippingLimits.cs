@@ -84,7 +84,7 @@ public static class ShippingLimits
     /// <summary>
     /// The time from a driver's erasure to the next generation, which also covers later erasures.
     /// </summary>
-    public static readonly TimeSpan ErasureDelay = TimeSpan.FromHours(24);
+    public static readonly TimeSpan ErasureDelay = TimeSpan.FromHours(26);
 
     /// <summary>
     /// How long the node writes to one generation, so that expired records also leave the files.

@@ -57,8 +57,15 @@ internal sealed class BackendIntake(
                 ? reports.Merge(known, known.Report with { Readings = readings })
                 : null);
 
-    /// <inheritdoc cref="SessionBook.SaveAsync"/>
-    public Task SaveAsync(Digest[] ids) => ids is [] ? Task.CompletedTask : book.SaveAsync(ids);
+    /// <summary>Writes those of these sessions whose progress was postponed.</summary>
+    public async Task SaveAsync(IEnumerable<Digest> ids)
+    {
+        foreach (Digest[] some in
+            ids.Where(book.IsUnsaved).Chunk(UnsavedProgress<Digest, CpoSession>.RowsPerWrite))
+        {
+            await book.SaveAsync(some);
+        }
+    }
 
     /// <summary>Takes back a session and its CDR. Returns whether that is complete.</summary>
     public async Task<bool> WithdrawAsync(Digest id) =>

@@ -101,6 +101,9 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         LargeTables = [Sessions],
     };
 
+    /// <inheritdoc cref="WriteQueue.Closed"/>
+    public Task Closed => _writes.Closed;
+
     // Backups and shipped events also bring rows of earlier releases, so each read converts them.
     private Codec<CpoSession> Current => field ??= CpoSession.Codec.Convert(
         stored => _unsaved.Find(stored.Id) ?? stored.Apply(new CpoEvent.Loaded()), same => same);

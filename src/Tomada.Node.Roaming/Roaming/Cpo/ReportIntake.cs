@@ -16,11 +16,17 @@ internal sealed class ReportIntake(
     /// <summary>Stores a report. Returns null if too many sessions are open.</summary>
     public async Task<ReportReply?> ReportAsync(ReportRequest report)
     {
-        report = Bounded(report);
+        bool willRepeat = report.WillRepeat == true;
+        report = Bounded(report with { WillRepeat = null });
         Digest id = CpoSession.IdOf(report.Evse, report.Session.ToString());
         CpoSession? stored = await book.UpdateAsync(id, known => known is null
             ? Create(id, report)
             : Merge(known, report));
+        if (!willRepeat && book.IsUnsaved(id))
+        {
+            await book.SaveAsync([id]);
+        }
+
         if (stored is { Grant: null, Leg: null } && report.Authorization is { } lost)
         {
             // The station's own report replaces the session that its eMSP listed after a restore.

@@ -159,6 +159,8 @@ internal sealed class SessionBook
         return result;
     }
 
+    public bool IsUnsaved(Digest id) => _store.FindUnsaved(id) is not null;
+
     /// <summary>Writes sessions whose progress was postponed. It wakes no worker.</summary>
     public Task SaveAsync(Digest[] ids)
     {

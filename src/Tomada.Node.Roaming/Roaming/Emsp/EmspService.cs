@@ -75,6 +75,9 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     public BackendSessions Backends { get; }
 
+    /// <summary>Completes after its last write.</summary>
+    public Task Closed => _store.Closed;
+
     public PaymentRequests Requests { get; }
 
     public UnreportedSessions Unreported { get; }

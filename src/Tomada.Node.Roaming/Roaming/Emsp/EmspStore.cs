@@ -34,6 +34,9 @@ internal sealed class EmspStore : IDisposable
             SessionRows.Schema, SessionRows.BackendChanges, TermsRows.Schema, PlanRows.Schema,
             BillRows.Schema, SessionRows.Days, SessionRows.AdHoc);
 
+    /// <inheritdoc cref="WriteQueue.Closed"/>
+    public Task Closed => _writes.Closed;
+
     /// <summary>Completes when the next batch of writes is on disk.</summary>
     public Task Written => Volatile.Read(ref _written).Task;
 

@@ -4,6 +4,8 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Peers;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -12,6 +14,8 @@ internal sealed class ShippingFeature(
     NodeSettings settings,
     LedgerClient ledger,
     PeerNetwork peers,
+    CpoService cpo,
+    EmspService emsp,
     HealthSources health,
     Supervisor tasks,
     TimeProvider clock,
@@ -32,7 +36,10 @@ internal sealed class ShippingFeature(
 
         string target = Path.GetFullPath(shipTo, data);
         EventShipper shipper = new(
-            target, () => new Shipment(data, target, IsSoleMember, clock), clock, logger);
+            target, () => new Shipment(data, target, IsSoleMember, clock), clock, logger)
+        {
+            LastWrites = Task.WhenAll(cpo.Store.Closed, emsp.Closed),
+        };
         health.Add(shipper.Check);
         health.Add(shipper.CheckDiverged);
         tasks.Add(
