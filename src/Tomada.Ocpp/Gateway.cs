@@ -32,6 +32,9 @@ public sealed record GatewayOptions
     /// <summary>Whether it runs inside a node, and so on that node's machine.</summary>
     public bool IsEmbedded { get; init; }
 
+    /// <inheritdoc cref="Devices.LinkOptions.IsBrokerInProcess"/>
+    public bool IsBrokerInProcess { get; init; }
+
     /// <summary>Of which chargers every message is told; default: of none.</summary>
     public Func<string, bool> IsTraced { get; init; } = _ => false;
 
@@ -323,7 +326,10 @@ public sealed class Gateway
             config.Company, ParseEndPoint("broker", _options.Broker ?? config.Broker),
             (_options.BrokerAuthority ?? config.BrokerAuthority) is [_, ..] pem
                 ? ReadText(pem)
-                : null);
+                : null)
+        {
+            IsBrokerInProcess = _options.IsBrokerInProcess,
+        };
         List<Task> ending = [];
         ILookup<string, ChargerConfig> wanted = config.Chargers.ToLookup(each => each.Id);
         _powerLimits = config.PowerLimits ?? [];

@@ -38,6 +38,12 @@ public sealed record LinkOptions
     /// <summary>The wall clock.</summary>
     public TimeProvider Wall { get; init; } = TimeProvider.System;
 
+    /// <summary>
+    /// Whether the broker runs in this process. The connection then cannot fail unnoticed, and
+    /// needs no keep-alive, for which the MQTT library sets several timers a second.
+    /// </summary>
+    public bool IsBrokerInProcess { get; init; }
+
     /// <summary>Replaces the MQTT client, as a simulation without sockets does.</summary>
     public Func<IMqttClient>? CreateClient { get; init; }
 
@@ -52,7 +58,7 @@ public sealed record LinkOptions
             .WithClientId(Address.User)
             .WithCredentials(Address.User, Secret)
             .WithCleanStart(true)
-            .WithKeepAlivePeriod(DeviceLimits.HeartbeatInterval)
+            .WithKeepAlivePeriod(IsBrokerInProcess ? TimeSpan.Zero : DeviceLimits.HeartbeatInterval)
             .WithTimeout(ClientLimits.MqttTimeout)
             .WithWillTopic(Address.UpPrefix + willTopic.Path)
             .WithWillPayload(will)

@@ -73,6 +73,7 @@ internal sealed partial class EmbeddedGateway(
                 {
                     ConfigFile = file,
                     IsEmbedded = true,
+                    IsBrokerInProcess = node.Mqtt.External is null,
                     Listen = listen,
                     Wall = wall,
                     Broker = external?.Address.ToString() ?? broker,

@@ -13,6 +13,9 @@ namespace Tomada.Ocpp;
 /// <param name="AuthorityPem">Who signed the broker's certificate; null: no TLS there.</param>
 internal sealed record CompanyLine(CompanyId Company, IPEndPoint Broker, string? AuthorityPem)
 {
+    /// <inheritdoc cref="LinkOptions.IsBrokerInProcess"/>
+    public bool IsBrokerInProcess { get; init; }
+
     /// <inheritdoc cref="LinkOptions.CreateClient"/>
     public Func<MQTTnet.IMqttClient>? CreateClient { get; init; }
 }
@@ -176,6 +179,7 @@ internal sealed class Charger
                     Secret = Config.Secret,
                     Broker = _company.Broker,
                     AuthorityPem = _company.AuthorityPem,
+                    IsBrokerInProcess = _company.IsBrokerInProcess,
                     CreateClient = _company.CreateClient,
                     Folder = _parts.Folder,
                     Model = Seen.Model is { Length: > 0 } model ? model : "OCPP",
