@@ -10,13 +10,17 @@ internal static class PackedBlob
 {
     private const byte Marker = 0xFF;
     private const int Quality = 4;
+    private const int QuickQuality = 1;
     private const int WindowBits = 16;
 
-    public static byte[] Pack(byte[] record)
+    /// <param name="record">The encoded record.</param>
+    /// <param name="isFinal">False if it is soon replaced, so that speed matters most.</param>
+    public static byte[] Pack(byte[] record, bool isFinal = true)
     {
+        int quality = isFinal ? Quality : QuickQuality;
         byte[] packed = new byte[1 + BrotliEncoder.GetMaxCompressedLength(record.Length)];
         packed[0] = Marker;
-        return BrotliEncoder.TryCompress(record, packed.AsSpan(1), out int n, Quality, WindowBits)
+        return BrotliEncoder.TryCompress(record, packed.AsSpan(1), out int n, quality, WindowBits)
             ? packed[..(1 + n)]
             : record;
     }

@@ -115,7 +115,7 @@ internal static class ReceivedObjects
     public static void SaveProgress(SqliteConnection db, ReceivedObject session, long nowMs) =>
         db.Execute(
             "UPDATE cpo_objects SET json = ?2, changed_at = ?3 WHERE number = ?1",
-            session.Number, PackedBlob.Pack(session.Bytes), nowMs);
+            session.Number, PackedBlob.Pack(session.Bytes, isFinal: false), nowMs);
 
     /// <summary>Returns when an object's newest version arrived.</summary>
     public static DateTimeOffset ChangedAt(SqliteConnection db, ReceivedObject stored) =>

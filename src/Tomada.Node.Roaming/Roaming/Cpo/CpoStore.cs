@@ -287,7 +287,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     {
         string id = session.Id.ToString();
         object grant = (object?)session.Grant?.Id.ToString() ?? DBNull.Value;
-        byte[] bytes = PackedBlob.Pack(CpoSession.Codec.Encode(session));
+        byte[] bytes = PackedBlob.Pack(CpoSession.Codec.Encode(session), isFinal: !session.IsOpen);
         bool isRecorded = session is { State: CpoState.Recorded, IsBillable: true };
         Money? owed = session.Grant is null ? null : session.CappedCost;
         connection.Execute(
