@@ -8336,6 +8336,8 @@ components:
           type: ["string","null"]
           minLength: 1
           maxLength: 200
+        willRepeat:
+          type: ["boolean","null"]
       required: ["session","evse","startedAt","readings"]
     reply-report:
       type: "object"

@@ -246,6 +246,7 @@ export interface Requests {
     }[];
     gateway?: boolean;
     timeDoubt?: string;
+    willRepeat?: boolean;
   };
   reserve: {
     legs: {

@@ -76,7 +76,7 @@ public sealed class ResumedShippingTests : IAsyncDisposable
     [InlineData("older place")]
     [InlineData("missing segment")]
     [InlineData("torn list")]
-    [InlineData("torn head")]
+    [InlineData("later head")]
     [InlineData("lost file")]
     [InlineData("trimmed log")]
     [InlineData("no recording")]
@@ -94,7 +94,7 @@ public sealed class ResumedShippingTests : IAsyncDisposable
             "older place" => () => older.Save(_node.Data),
             "missing segment" => () => File.Delete(SegmentPath(0)),
             "torn list" => () => File.WriteAllText(Path.Combine(_first, "files"), "torn"),
-            "torn head" => () => File.WriteAllText(Path.Combine(_first, "head"), "torn"),
+            "later head" => () => GoBackTo(older),
             "lost file" => () => File.Delete(Path.Combine(_node.Data, "ocpp/chargers/cp-2/key")),
             "trimmed log" => () => _node.Store.Write(db => Enumerable.Range(0, 300).Sum(at =>
                 db.Execute("INSERT INTO restore_holds VALUES (1, 'a', NULL)")
@@ -160,6 +160,12 @@ public sealed class ResumedShippingTests : IAsyncDisposable
 
     private string SegmentPath(long number) =>
         Path.Combine(_first, EventTarget.SegmentName(number));
+
+    private void GoBackTo(ShippedPlace older)
+    {
+        older.Save(_node.Data);
+        File.Delete(SegmentPath(older.Number + 1));
+    }
 
     private void Enroll(string car) => _node.Registry.Enroll(DeviceKind.Car, car);
 
