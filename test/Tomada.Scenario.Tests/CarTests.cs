@@ -26,7 +26,7 @@ public sealed class CarTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _network.DisposeAsync();
 
-    [Fact(Timeout = 2 * Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs)]
     public async Task A_script_plans_reserves_drives_charges_and_proves_its_trip()
     {
         CheckLevel.RequireLong();

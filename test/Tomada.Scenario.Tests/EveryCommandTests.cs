@@ -26,7 +26,7 @@ public sealed partial class EveryCommandTests(OutsideNetwork network)
         Assert.Empty(commands.Except(called));
     }
 
-    [Fact(Timeout = 4 * Waiting.TestMs)]
+    [Fact(Timeout = 2 * Waiting.TestMs)]
     public async Task Every_command_works()
     {
         Packages.OnlyWithNative();

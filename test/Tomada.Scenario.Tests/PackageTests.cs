@@ -10,7 +10,7 @@ namespace Tomada.Scenario.Tests;
 [FullCheck]
 public sealed partial class PackageTests(OutsideNetwork network)
 {
-    private const int TestMs = 4 * Waiting.TestMs;
+    private const int TestMs = 2 * Waiting.TestMs;
 
     private const string Data = "/var/lib/tomada";
 

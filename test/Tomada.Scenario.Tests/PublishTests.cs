@@ -31,7 +31,7 @@ public sealed class PublishTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _network.DisposeAsync();
 
-    [Fact(Timeout = 2 * Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs)]
     public async Task A_feed_is_published_once_and_serves_when_an_owner_stays_silent()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
