@@ -189,7 +189,7 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
                 .Select(each => $"{each["LogLevel"]} {each["State"]!["State"]}"));
         DateTimeOffset logged =
             DateTimeOffset.Parse((string)json[^1]["Timestamp"]!, CultureInfo.InvariantCulture);
-        Assert.InRange((DateTimeOffset.UtcNow - logged).TotalMilliseconds, 0, Waiting.TestMs);
+        Assert.InRange((DateTimeOffset.UtcNow - logged).TotalMilliseconds, 0, 300_000);
         Assert.DoesNotContain(
             "json", await File.ReadAllTextAsync(network.A.Configuration, stop),
             StringComparison.Ordinal);
