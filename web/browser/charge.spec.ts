@@ -220,6 +220,8 @@ test.describe('with 50,000 generated locations', () => {
     await page.goto(`${company.address}/drive#/scan`);
     await page.getByLabel('Number on the charger').fill('31234*2');
     await page.getByLabel('Number on the charger').press('Enter');
+    // A suggestion on the scan page has the same name as the link on the charger's page.
+    await expect(page).toHaveURL(/#\/charge\/br-aaa%2Fp31234-2$/);
     await expect(page.getByRole('link', { name: 'Posto 31234' })).toBeVisible();
     await page.goto(`${company.address}/drive#/location/br-aaa%2Fp20002`);
     await expect(page.getByRole('heading', { name: 'Posto 20002' })).toBeVisible();

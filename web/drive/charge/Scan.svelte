@@ -47,6 +47,7 @@
   /** Opens the charger if the code names exactly one. Returns false if it is known to name none. */
   async function open(code: string): Promise<boolean> {
     const linked = evseOfLink(code);
+    const page = window.location.hash;
     // In a part of the network, a number can seem to be unique although it is not.
     const isCertain = linked !== undefined || (network.isPartial
       ? await network.find(queryOf(code), leaving.signal).then((each) => each.isComplete, () => false)
@@ -54,7 +55,8 @@
     const ids = linked
       ? [linked]
       : findEvses(network.locations, code).filter((each) => each.isExact).map((each) => each.evse.id);
-    if (isCertain && ids.length === 1) {
+    // The driver may have opened another page during the request.
+    if (isCertain && ids.length === 1 && window.location.hash === page) {
       go(link(['charge', ...ids]));
     }
     return !isCertain || ids.length > 0;
