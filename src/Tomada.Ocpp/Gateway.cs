@@ -6,6 +6,8 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Tomada.Common;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Ocpp;
 
@@ -65,6 +67,7 @@ public sealed class Gateway
     private ImmutableArray<PowerLimit> _powerLimits = [];
     private string? _storeFailure;
     private string? _reloadFailure;
+    private string? _copyFailure;
 
     /// <param name="options">How it runs.</param>
     /// <param name="progress">Told what happens; from any thread.</param>
@@ -153,6 +156,7 @@ public sealed class Gateway
         {
             await StopChargersAsync(stop).ConfigureAwait(false);
             Maintain(store);
+            CopyRecords();
         }
     }
 
@@ -171,6 +175,7 @@ public sealed class Gateway
         PowerSharing power = new(_options, Progress);
         LocalList localList = new(Folder);
         Task orders = OperatorOrders.ServeAsync(Folder, ExecuteAsync, Warn, ct);
+        Task copying = Task.CompletedTask;
         try
         {
             using PeriodicTimer timer = new(OcppLimits.LookInterval);
@@ -183,6 +188,13 @@ public sealed class Gateway
                 }
 
                 Maintain(store);
+                if (copying.IsCompleted)
+                {
+                    // A slow network share must not delay the power limits.
+                    await copying.ConfigureAwait(false);
+                    copying = Task.Run(CopyRecords, ct);
+                }
+
                 LookAt(certificate);
                 power.Look(_powerLimits, _chargers.Select(each => each.Value.Charger));
                 var cards = localList.Read();
@@ -194,7 +206,7 @@ public sealed class Gateway
         }
         finally
         {
-            await Task.WhenAll(StopChargersAsync(stop), orders)
+            await Task.WhenAll(StopChargersAsync(stop), orders, copying)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -218,6 +230,25 @@ public sealed class Gateway
         {
             WarnOnce(ref _storeFailure, failure.Message);
         }
+    }
+
+    private void CopyRecords()
+    {
+        bool isWanted = !_options.IsEmbedded && GatewayDatabase.AreCopiesRequested(Folder);
+        string? firstFailure = null;
+        foreach ((_, Running each) in _chargers)
+        {
+            try
+            {
+                each.Charger.Copy.Update(isWanted);
+            }
+            catch (Exception failure) when (Files.IsFailure(failure))
+            {
+                firstFailure ??= $"cannot copy the records for backups: {failure.Message}";
+            }
+        }
+
+        WarnOnce(ref _copyFailure, firstFailure);
     }
 
     /// <summary>Serves a request that another listener has accepted.</summary>
@@ -312,12 +343,14 @@ public sealed class Gateway
         }
     }
 
-    private void WarnOnce(ref string? last, string why)
+    private void WarnOnce(ref string? last, string? why)
     {
-        if (why != last)
+        if (why is not null && why != last)
         {
-            Warn(last = why);
+            Warn(why);
         }
+
+        last = why;
     }
 
     private async Task FollowAsync(GatewayConfig config, GatewayStore store)

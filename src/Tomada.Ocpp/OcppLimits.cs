@@ -27,6 +27,10 @@ public static class OcppLimits
     /// <summary>Transactions per station that are kept to recognize duplicate messages.</summary>
     public const int TransactionsKept = 200;
 
+    /// <summary>Finished transactions per station that a gateway on another machine copies for
+    /// backups. After a restore, a repeated stop of an older one is listed for staff.</summary>
+    public const int TransactionsCopied = 16;
+
     /// <summary>
     /// Meter readings kept for a transaction that ran offline. At the limit, the two closest ones
     /// are joined.

@@ -196,6 +196,68 @@ public sealed class StorageTests : IDisposable
         Assert.Equal("5", Records.Read("meter-dc"));
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void A_copy_brings_a_lost_or_older_database_up_to_date_and_leaves_a_newer_one(int seed)
+    {
+        Random random = new(seed);
+        using TempDirectory other = new();
+        using GatewayStore standby =
+            new(Database.Open(other.Path, GatewayTables.Spec), TimeSpan.Zero);
+        ChargerRecords active = Records;
+        ChargerRecords restored = new(standby, active.Station);
+        RecordCopy copy = new(_folder.Path, active);
+        TransactionStore transactions = new(active, 1, []);
+        for (int step = 0; step < 40; step++)
+        {
+            transactions.Save(transactions.HasActive && random.Next(3) > 0
+                ? transactions.Active.First() with { Connector = step, IsDone = step % 2 == 0 }
+                : Transaction(transactions.NextNumber));
+            string expected = Describe(transactions.At("evse"));
+
+            Assert.Empty(copy.Restore());
+            Assert.Equal(expected, Describe(Load().At("evse")));
+
+            copy.Update(isWanted: true);
+            Assert.Empty(new RecordCopy(_folder.Path, restored).Restore());
+            Assert.Equal(expected, Describe(new TransactionStore(restored, 1, []).At("evse")));
+        }
+
+        long syncs = _store.Syncs;
+        copy.Update(isWanted: true);
+        Assert.Equal(syncs, _store.Syncs);
+        copy.Update(isWanted: false);
+        Assert.False(File.Exists(Path.Combine(_folder.Path, RecordCopy.FileName)));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("{}")]
+    [InlineData("""{"revision":9,"records":{},"finished":[]}""")]
+    public void A_damaged_copy_is_named_and_changes_no_row(string text)
+    {
+        Records.Write("meter-dc", "5");
+        Write(RecordCopy.FileName, text);
+
+        string damaged = Assert.Single(new RecordCopy(_folder.Path, Records).Restore());
+
+        Assert.Equal((text, "5"), (File.ReadAllText(damaged), Records.Read("meter-dc")));
+    }
+
+    [Fact]
+    public void The_node_requests_copies_only_from_a_gateway_on_another_machine()
+    {
+        Write(GatewayDatabase.HostFileName, "another-machine");
+        GatewayDatabase.RequestCopies(_folder.Path);
+        Assert.True(GatewayDatabase.AreCopiesRequested(_folder.Path));
+
+        Crash();
+        GatewayDatabase.RequestCopies(_folder.Path);
+        Assert.False(GatewayDatabase.AreCopiesRequested(_folder.Path));
+    }
+
     private static OcppTransaction Transaction(int number) => new(
         number, $"{number % 3}", 1, "evse", "TAG", $"{number % 2}", $"{number % 4}",
         DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch)

@@ -1,8 +1,10 @@
 using System.Net;
 using Tomada.Api;
+using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Sqlite;
 using Tomada.Ocpp;
 
 namespace Tomada.Node.Chargers;
@@ -56,6 +58,7 @@ internal sealed partial class EmbeddedGateway(
             if (ReadListen() is not { } listen)
             {
                 _failure = null;
+                RequestCopies();
                 continue;
             }
 
@@ -130,6 +133,18 @@ internal sealed partial class EmbeddedGateway(
     }
 
     private IPEndPoint? ReadListen() => GatewaySwitch.Find(dataDirectory, node);
+
+    private void RequestCopies()
+    {
+        try
+        {
+            GatewayDatabase.RequestCopies(Path.Combine(dataDirectory, GatewayDatabase.Folder));
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            // The next check tries again, and each backup warns until one succeeds.
+        }
+    }
 
     /// <summary>Runs the gateway until staff choose another address or switch it off.</summary>
     private async Task ServeAsync(GatewayOptions options, CancellationToken stop)

@@ -35,6 +35,7 @@ public static class BackupClasses
         ("broker/mosquitto.pid", BackupClass.Excluded),
         ("ocpp/gateway.lock", BackupClass.Excluded),
         ("ocpp/gateway.host", BackupClass.Excluded),
+        ("ocpp/copy-records", BackupClass.Excluded),
         ("ocpp/chargers/*/heard", BackupClass.Excluded),
         ("ocpp/turn", BackupClass.Excluded),
         ("ocpp/orders/*", BackupClass.Excluded),

@@ -282,11 +282,17 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
             return;
         }
 
-        if (GatewayDatabase.IsRemote(dataDirectory, GatewayDatabase.Name))
+        string folder = Path.Combine(dataDirectory, GatewayDatabase.Folder);
+        if (GatewayDatabase.IsRemote(folder))
         {
-            Warnings.Add(
-                $"{GatewayDatabase.Name} is not in the backup, because its gateway last ran on "
-                + "another machine. It holds the running and unreported OCPP transactions.");
+            if (!GatewayDatabase.AreCopiesRequested(folder))
+            {
+                Warnings.Add(
+                    $"{GatewayDatabase.Name} is not in the backup, because its gateway last ran on "
+                    + "another machine. Start the node and the gateway, so that the gateway copies "
+                    + "its running transactions. Then back up again.");
+            }
+
             return;
         }
 

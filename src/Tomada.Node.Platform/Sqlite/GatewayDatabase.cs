@@ -14,6 +14,7 @@ internal static class GatewayDatabase
     public const string Folder = "ocpp";
     public const string FileName = "gateway.db";
     public const string HostFileName = "gateway.host";
+    public const string CopyRequestName = "copy-records";
 
     /// <summary>Its path in a data directory.</summary>
     public const string Name = $"{Folder}/{FileName}";
@@ -47,6 +48,25 @@ internal static class GatewayDatabase
     /// <inheritdoc cref="IsRemote(string, string)"/>
     public static bool IsRemote(string gatewayFolder) =>
         ReadHost(gatewayFolder) is [_, ..] host && !host.Intersect(s_thisMachine).Any();
+
+    /// <summary>Asks a gateway on another machine to copy its rows into files, which this node can
+    /// back up. Withdraws the request if the gateway runs here.</summary>
+    public static void RequestCopies(string gatewayFolder)
+    {
+        string path = Path.Combine(gatewayFolder, CopyRequestName);
+        switch (IsRemote(gatewayFolder), File.Exists(path))
+        {
+            case (true, false):
+                AtomicFile.Replace(path, []);
+                break;
+            case (false, true):
+                File.Delete(path);
+                break;
+        }
+    }
+
+    public static bool AreCopiesRequested(string gatewayFolder) =>
+        File.Exists(Path.Combine(gatewayFolder, CopyRequestName));
 
     /// <summary>Records that the gateway runs on this machine.</summary>
     /// <param name="gatewayFolder">The gateway's folder.</param>

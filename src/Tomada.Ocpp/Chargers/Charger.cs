@@ -78,6 +78,8 @@ internal sealed class Charger
     /// <inheritdoc cref="ChargerParts.DamagedFiles"/>
     public string[] DamagedFiles => _parts.DamagedFiles;
 
+    public RecordCopy Copy => _parts.Copy;
+
     /// <summary>The ledger's, as its station knows it; null until that is there.</summary>
     public LedgerClock? Clock => _ready.Task.IsCompletedSuccessfully ? _parts.Clock : null;
 

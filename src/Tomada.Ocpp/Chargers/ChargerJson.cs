@@ -12,4 +12,5 @@ namespace Tomada.Ocpp;
 [JsonSerializable(typeof(HeldReservation[]))]
 [JsonSerializable(typeof(ChargerSeen))]
 [JsonSerializable(typeof(KeptClock))]
+[JsonSerializable(typeof(CopiedRecords))]
 internal sealed partial class ChargerJson : JsonSerializerContext;

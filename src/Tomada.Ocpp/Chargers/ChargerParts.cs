@@ -34,7 +34,8 @@ internal sealed class ChargerParts
         Directory.CreateDirectory(folder);
         MakePrivate(folder);
         Records = new ChargerRecords(store, config.Station);
-        DamagedFiles = new ReleasedFiles(folder, Records).Move();
+        Copy = new RecordCopy(folder, Records);
+        DamagedFiles = [.. Copy.Restore(), .. new ReleasedFiles(folder, Records).Move()];
         Array.ForEach(DamagedFiles, path => Odd(ReleasedFiles.Explain(path)));
         Profile = new ChargerProfile(this);
         Contact = new ChargerContact(Wall);
@@ -43,6 +44,8 @@ internal sealed class ChargerParts
 
     /// <summary>The current settings. Only free charging changes while the station runs.</summary>
     public ChargerConfig Config { get; set; }
+
+    public RecordCopy Copy { get; }
 
     /// <summary>What the charging station has reported about itself.</summary>
     public ChargerProfile Profile { get; }

@@ -9,7 +9,12 @@ namespace Tomada.Ocpp;
 /// <summary>One charging station's rows in the table <c>records</c>. Thread-safe.</summary>
 internal sealed class ChargerRecords(GatewayStore store, string station) : IStationRecords
 {
+    private long _changes;
+
     public GatewayStore Store => store;
+
+    /// <summary>Rises with each row that is written or removed.</summary>
+    public long Changes => Volatile.Read(ref _changes);
 
     public string Station => station;
 
@@ -40,10 +45,17 @@ internal sealed class ChargerRecords(GatewayStore store, string station) : IStat
         "SELECT text FROM records WHERE station = ?1 AND name = ?2",
         row => row.GetString(0), station, name).SingleOrDefault();
 
-    public void Put(SqliteConnection db, string name, string text) => db.Execute(
+    public void Put(SqliteConnection db, string name, string text) => Change(
+        db,
         "INSERT INTO records VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE SET text = excluded.text",
         station, name, text);
 
     public void Remove(SqliteConnection db, string name) =>
-        db.Execute("DELETE FROM records WHERE station = ?1 AND name = ?2", station, name);
+        Change(db, "DELETE FROM records WHERE station = ?1 AND name = ?2", station, name);
+
+    private void Change(SqliteConnection db, string sql, params ReadOnlySpan<object> values)
+    {
+        Interlocked.Increment(ref _changes);
+        db.Execute(sql, values);
+    }
 }
