@@ -19,8 +19,12 @@ namespace Tomada.Node.Sessions;
 internal sealed class SessionHistory(
     SessionSources sources, SessionQuery query, int pageSize = SessionHistoryLimits.RecordsPerPage)
 {
+    private readonly int _tripsMax = pageSize;
     private readonly SessionDescriber _describer = new(sources);
     private readonly List<SessionRowAnswer> _rows = [];
+
+    /// <summary>The ad hoc sessions that one page reads for each role.</summary>
+    public int Limit { get; init; } = pageSize;
 
     /// <summary>Reads one page. Call it once.</summary>
     /// <param name="at">The page.</param>
@@ -50,7 +54,7 @@ internal sealed class SessionHistory(
             return 0;
         }
 
-        IReadOnlyList<TripPlace> places = sources.History.Trips(below, pageSize);
+        IReadOnlyList<TripPlace> places = sources.History.Trips(below, _tripsMax);
         if (places.Count == 0)
         {
             return 0;
@@ -74,7 +78,7 @@ internal sealed class SessionHistory(
             }
         }
 
-        return places.Count == pageSize ? places[^1].Index : 0;
+        return places.Count == _tripsMax ? places[^1].Index : 0;
     }
 
     /// <summary>The eMSP's records reach further back than a car's list of trips.</summary>
@@ -94,10 +98,10 @@ internal sealed class SessionHistory(
     private long AddDrivers(long before)
     {
         List<DriverSession> found = sources.Emsp?.List(
-            new DriverFilter(query.Driver, null, EarliestStart(), query.Until, before, pageSize))
+            new DriverFilter(query.Driver, null, EarliestStart(), query.Until, before, Limit))
             ?? [];
         _rows.AddRange(found.Select(_describer.Describe));
-        return found.Count == pageSize ? found[^1].Number : 0;
+        return found.Count == Limit ? found[^1].Number : 0;
     }
 
     private long AddVisitors(long before)
@@ -105,12 +109,12 @@ internal sealed class SessionHistory(
         CompanyId? home = query.IsOwnDrivers ? sources.Self : null;
         List<(long Sequence, CpoSession Session)> found = sources.Cpo?.List(
             new CpoFilter(Home: home, Evse: query.Evse, From: EarliestStart(), Until: query.Until),
-            before, pageSize) ?? [];
+            before, Limit) ?? [];
         _rows.AddRange(found.Select(each => each.Session)
             .Where(each => each is { State: not CpoState.Reserved, Reservation: null }
                 && !IsInEmspRecords(each))
             .Select(_describer.Describe));
-        return found.Count == pageSize ? found[^1].Sequence : 0;
+        return found.Count == Limit ? found[^1].Sequence : 0;
     }
 
     /// <summary>A record has the time of plugging in, and the billed start can be later.</summary>

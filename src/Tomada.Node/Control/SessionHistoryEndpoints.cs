@@ -63,6 +63,10 @@ internal sealed class SessionHistoryEndpoints(
     private static readonly ControlParameter s_page =
         new("page", typeof(string), "The `next` field of the previous page.");
 
+    private static readonly ControlParameter s_limit = new(
+        "limit", typeof(int),
+        "Read fewer than 500 ad hoc sessions for each role, which is faster.");
+
     private static readonly ControlParameter s_id =
         new("id", typeof(string), "The ID of a session, a CDR or a reservation with a fee.");
 
@@ -73,7 +77,7 @@ internal sealed class SessionHistoryEndpoints(
         routes.Get(
             new("/session-history", "listSessionHistory", StaffRole.Look,
                 "List the sessions and no-show fees of this company's drivers and EVSEs.",
-                [.. s_filters, s_page]),
+                [.. s_filters, s_page, s_limit]),
             context => self().ListAsync(context));
         routes.Get(
             new("/session-history/totals", "getSessionTotals", StaffRole.Look,
@@ -141,8 +145,11 @@ internal sealed class SessionHistoryEndpoints(
             Text = s_text.Text(context),
             IsOwnDrivers = s_ownDrivers.Flag(context),
         };
+        const int max = SessionHistoryLimits.RecordsPerPage;
+        int limit = (int)Math.Clamp(s_limit.Number(context) ?? max, 1, max);
         return histories.ReadAsync(
-            history => new SessionHistory(drivers.Records.In(history), query).Read(page, horizonMs),
+            history => new SessionHistory(drivers.Records.In(history), query) { Limit = limit }
+                .Read(page, horizonMs),
             context.RequestAborted);
     }
 

@@ -154,7 +154,12 @@ internal sealed class SessionsBench(SessionsNetwork network, SessionsOptions opt
     {
         BenchRun.Say("Timing the staff pages");
         string old = $"?until={new Timestamp(Now.AddDays(-300).ToUnixTimeMilliseconds())}";
-        string[] both = ["overview", "money", "cdrs", "session-history", $"session-history{old}"];
+        string day = $"&from={new Timestamp(Now.AddDays(-301).ToUnixTimeMilliseconds())}";
+        string[] both =
+        [
+            "overview", "money", "cdrs", "session-history", "session-history?limit=100",
+            $"session-history{old}&limit=100", $"session-history/totals{old}{day}",
+        ];
         await TimePagesAsync(
             "cpo", network.OcppCpo,
             [.. both, "cpo-sessions", $"cpo-sessions{old}", "evses", "ocpp/chargers"], stop);
@@ -179,7 +184,7 @@ internal sealed class SessionsBench(SessionsNetwork network, SessionsOptions opt
                     await times.MeasureAsync(() => http.GetByteArrayAsync(address, stop));
                 }
 
-                string name = page.Split('=')[0].Replace('?', '-').Replace('/', '-');
+                string name = string.Join('-', page.Split('?', '/', '&').Select(NameOf));
                 Add($"page-{role}-{name}", times.Percentile(50), "ms", PageMsMax);
             }
             catch (HttpRequestException failed)
@@ -188,6 +193,8 @@ internal sealed class SessionsBench(SessionsNetwork network, SessionsOptions opt
             }
         }
     }
+
+    private static string NameOf(string part) => part.Split('=')[0];
 
     private async Task TimeRestartsAsync(CancellationToken stop)
     {

@@ -60,7 +60,9 @@
   const loaded = resource(async (signal) => {
     const pages = pagesMax;
     const asked = await readQuery(signal);
-    const read = (page: string) => control.get('/session-history', signal, { ...asked.values, page });
+    // A filter skips most records, so it needs the node's larger pages.
+    const size = asked.filter === '' ? { limit: 100 } : {};
+    const read = (page: string) => control.get('/session-history', signal, { ...asked.values, ...size, page });
     return { asked, ...await loadPages(read, pages) };
   }, 20_000);
   const summed = resource(async (signal) => {
