@@ -80,6 +80,13 @@ internal static class InitCommand
             + "months end in UTC and members can close early.",
     };
 
+    private static readonly Option<bool> s_restrictedAudit = new("--restricted-audit")
+    {
+        Description = "Let only members and admitted auditors read a new network's ledger. Every "
+            + "founder must make the same choice. Default: anyone can read the place, time and "
+            + "price of each reservation and roaming session, without drivers' names.",
+    };
+
     private static readonly Option<bool> s_simulated = new("--simulated")
     {
         Description =
@@ -201,6 +208,7 @@ internal static class InitCommand
         Command command = new("init", Help)
         {
             s_data, s_company, s_name, s_network, s_code, s_founders, s_currency, s_timeZone,
+            s_restrictedAudit,
         };
         Array.ForEach([.. NodeOptions, s_ifMissing], command.Options.Add);
         command.SetAction(parsed =>
@@ -224,6 +232,7 @@ internal static class InitCommand
                 {
                     Currency = parsed.GetValue(s_currency),
                     TimeZone = parsed.GetValue(s_timeZone),
+                    RestrictedAudit = parsed.GetValue(s_restrictedAudit) ? true : null,
                 },
             };
             Init(directory, code is null, parsed.GetValue(s_hideCode), config);

@@ -289,6 +289,9 @@ public sealed record NodeConfig(
 /// <param name="TimeZone">The IANA time zone in which the months of a new network end. No member
 /// can then close a period early. It has no effect on a simulated or existing network. Default: the
 /// other founders' choice, or else months end in UTC and members can close early.</param>
+/// <param name="RestrictedAudit">Whether only members and admitted auditors can read the ledger of
+/// a new network. Every founder must use the same value. It has no effect once the network exists.
+/// Default: false, so anyone can read the ledger.</param>
 public sealed record NetworkConfig(
     string Name,
     string? Code,
@@ -298,7 +301,8 @@ public sealed record NetworkConfig(
     AdmissionPolicy? Admission = null,
     ImmutableArray<PublicKey>? FounderKeys = null,
     Currency? Currency = null,
-    string? TimeZone = null)
+    string? TimeZone = null,
+    bool? RestrictedAudit = null)
 {
     /// <summary>The minimum code length. Guessing the code lets you be a founder.</summary>
     public const int CodeBytesMin = 8;
@@ -322,6 +326,7 @@ public sealed record NetworkConfig(
         .OptionalValue(8, "currency", x => x.Currency, Primitives.Currency.Codec)
         .Optional(9, "timeZone", x => x.TimeZone, Codecs.Text(1, 64).Convert(
             RequireZone, x => x, "a time zone such as Europe/Berlin"))
+        .OptionalValue(10, "restrictedAudit", x => x.RestrictedAudit, Codecs.Bool)
         .Convert(RequireWhole, x => x);
 
     /// <summary>
@@ -334,6 +339,7 @@ public sealed record NetworkConfig(
     {
         CreditLimit = CreditDefaults.In(Currency ?? Primitives.Currency.Eur),
         PeriodTimeZone = Simulated ? null : TimeZone,
+        RestrictedAudit = RestrictedAudit == true ? true : null,
     };
 
     private static string RequireZone(string name) => LocalClock.IsZone(name)

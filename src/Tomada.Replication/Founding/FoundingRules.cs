@@ -31,6 +31,12 @@ internal static class FoundingRules
     /// <summary>Returns why a founder rejects another's rules, or null.</summary>
     public static string? FindDifference(Rules own, Rules other, bool hasCurrency)
     {
+        // Both modes have legal consequences, so no founder adopts the choice of another.
+        if (own.RestrictedAudit != other.RestrictedAudit)
+        {
+            return "its network.restrictedAudit differs; use the same on all founders";
+        }
+
         if (AreOfEarlierRelease(own, other))
         {
             return null;

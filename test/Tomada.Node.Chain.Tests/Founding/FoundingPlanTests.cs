@@ -56,6 +56,10 @@ public sealed class FoundingPlanTests
             "initial rules differ",
             Asked(s_plan with { Rules = Rules.Default with { LeadMs = 1 } }, s_now)
         },
+        {
+            "network.restrictedAudit differs",
+            Asked(s_plan with { Rules = Rules.Default with { RestrictedAudit = true } }, s_now)
+        },
         { "7200 s ahead", Asked(s_plan, s_later) },
     };
 

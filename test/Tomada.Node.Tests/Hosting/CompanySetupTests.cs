@@ -59,6 +59,7 @@ public sealed class CompanySetupTests : IDisposable
             ("address", $"{peer}"), ("currency", "cop"), ("timeZone", "America/Bogota"));
         Assert.True(config.Network.CreateRules() is
         { CreditLimit: 1_000_000_000_000, PeriodTimeZone: "America/Bogota" });
+        Assert.Null(config.Network.CreateRules().RestrictedAudit);
         Assert.Equal(
             ("Dendê", "sul", 1, null, peer, $"{peer}"),
             (config.Name, config.Network.Name, config.Network.Founders, config.Network.Code,
@@ -78,6 +79,7 @@ public sealed class CompanySetupTests : IDisposable
         Assert.Equal("url elsewhere", await RejectAsync(("url", other)));
 
         _form["backup"] = true;
+        _form["restrictedAudit"] = true;
         JsonNode result = await PostAsync(
             HttpStatusCode.OK, ("url", $" HTTP://{http}/"), ("administrator", "ana"));
         await _server;
@@ -95,6 +97,20 @@ public sealed class CompanySetupTests : IDisposable
         using ArchiveReader backup =
             new(file, Encoding.ASCII.GetBytes($"{result["passphrase"]}"), BackupSite.Silent);
         Assert.Equal(node.Ledger.State.Network, backup.Manifest.NetworkId);
+        Assert.True(node.Ledger.State.Rules.RestrictedAudit);
+    }
+
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(false, null)]
+    public async Task The_founder_chooses_who_reads_the_ledger(bool isRestricted, bool? rule)
+    {
+        await StartAsync(Options());
+        _form["restrictedAudit"] = isRestricted;
+
+        NodeConfig config = await CreateAsync();
+
+        Assert.Equal(rule, config.Network.CreateRules().RestrictedAudit);
     }
 
     [Fact]

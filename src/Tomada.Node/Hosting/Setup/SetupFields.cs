@@ -126,6 +126,7 @@ internal static class SetupFields
             Name = name,
             Currency = code is null ? null : Currency.Parse(code),
             TimeZone = zone,
+            RestrictedAudit = form.RestrictedAudit ? true : null,
         };
     }
 

@@ -18,6 +18,7 @@ namespace Tomada.Node.Hosting.Setup;
 /// <param name="SkipUrlTest">Whether to accept that URL without a test.</param>
 /// <param name="Administrator">The name of the first staff account; null for none.</param>
 /// <param name="Backup">Whether to return the first backup.</param>
+/// <param name="RestrictedAudit">Whether only members and auditors read a new ledger.</param>
 internal sealed record SetupForm(
     string Secret,
     string? Name = null,
@@ -33,7 +34,8 @@ internal sealed record SetupForm(
     string? Url = null,
     bool SkipUrlTest = false,
     string? Administrator = null,
-    bool Backup = false);
+    bool Backup = false,
+    bool RestrictedAudit = false);
 
 /// <summary>Why a form was rejected. The staff app has a text for each field and reason.</summary>
 internal sealed record SetupProblem(string Field, string Reason, params string[] Values);

@@ -22,6 +22,7 @@
   });
   type Field = keyof typeof form;
   let way = $state<'create' | 'join'>('create');
+  let audit = $state<'public' | 'restricted'>('public');
   let stage = $state<'form' | 'sending'>('form');
   let created = $state.raw<Created | null>(null);
   let skipUrlTest = $state(false);
@@ -62,6 +63,7 @@
         ...form,
         company: form.company.toLowerCase(),
         invitation: way === 'join' ? form.invitation : null,
+        restrictedAudit: audit === 'restricted',
         acceptBreaks,
         skipUrlTest,
       });
@@ -148,6 +150,18 @@
             <Admission isAlone />
           {/if}
         </section>
+        {#if way === 'create'}
+          <section class="card stack" aria-labelledby="audit">
+            <h2 id="audit">{$t('audit')}</h2>
+            <p>{$t('audit.content')}</p>
+            {#each ['public', 'restricted'] as const as each (each)}
+              <Choice text={$t(`audit.${each}`)} hint={$t(`audit.${each}.hint`)}>
+                <input type="radio" name="audit" value={each} bind:group={audit} />
+              </Choice>
+            {/each}
+            <p class="soft">{$t('audit.later')}</p>
+          </section>
+        {/if}
         {#if failure !== null}<p class="note bad" role="alert">{$errorText(failure)}</p>{/if}
         <div class="actions">
           <button class="button primary large" disabled={stage === 'sending'}>

@@ -11,6 +11,7 @@ export interface Form {
   network: string;
   currency: string;
   timeZone: string;
+  restrictedAudit: boolean;
   /** Null creates a network. */
   invitation: string | null;
   code: string;

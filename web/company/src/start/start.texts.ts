@@ -20,6 +20,35 @@ export const t = texts({
     'Um membro enviou a você um convite e o código de convite.',
   ],
 
+  audit: ['Who can read the ledger?', 'Quem pode ler o livro-razão?'],
+  'audit.content': [
+    'The ledger records the place, time, energy and price of each reservation, and of each session '
+    + 'between members. It has no driver names or card IDs. Nothing can be erased from it.',
+    'O livro-razão registra o local, o horário, a energia e o preço de cada reserva e de cada '
+    + 'sessão entre membros. Não contém nomes de motoristas nem IDs de cartões. Nada pode ser '
+    + 'apagado dele.',
+  ],
+  'audit.public': ['Anyone', 'Qualquer pessoa'],
+  'audit.public.hint': [
+    'Anyone can verify the records. Someone who sees a car at one reserved stop can look up where '
+    + 'and when it stops next.',
+    'Qualquer pessoa pode verificar os registros. Quem vê um carro em uma parada reservada pode '
+    + 'consultar onde e quando será a próxima.',
+  ],
+  'audit.restricted': ['Only members and auditors', 'Somente membros e auditores'],
+  'audit.restricted.hint': [
+    'Drivers see their own trips, and the public sees none. Every member still reads all of them. '
+    + 'Locations, tariffs and availability stay public.',
+    'Os motoristas veem as próprias viagens, e o público não vê nenhuma. Cada membro continua '
+    + 'vendo todas. Locais, tarifas e disponibilidade continuam públicos.',
+  ],
+  'audit.later': [
+    'The members can change this by vote. Opening the ledger publishes its whole history, and '
+    + 'restricting it does not recall copies.',
+    'Os membros podem mudar isso por votação. Abrir o livro-razão publica todo o histórico, e '
+    + 'restringi-lo não recolhe as cópias já feitas.',
+  ],
+
   'field.name': ['Company name', 'Nome da empresa'],
   'hint.name': ['Drivers and other companies see it.', 'Motoristas e outras empresas veem este nome.'],
   'field.company': ['Company ID', 'ID da empresa'],
