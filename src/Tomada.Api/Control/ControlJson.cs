@@ -72,6 +72,8 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(ImportPreviewAnswer))]
 [JsonSerializable(typeof(StartImportRequest))]
 [JsonSerializable(typeof(ImportRunAnswer))]
+[JsonSerializable(typeof(LocationDetailsAnswer))]
+[JsonSerializable(typeof(LocationDetailsRequest))]
 [JsonSerializable(typeof(SheetPreviewAnswer))]
 [JsonSerializable(typeof(SheetImportAnswer))]
 [JsonSerializable(typeof(StaffSearchRequest))]

@@ -12,7 +12,7 @@ public sealed record SheetPreviewAnswer(
     int ProblemCount, string[] OtherColumns, string[] Warnings);
 
 /// <summary>How the records of one kind compare with the stored ones.</summary>
-/// <param name="Kind">LOCATIONS, STATIONS, EVSES, DRIVERS or CARDS.</param>
+/// <param name="Kind">LOCATIONS, STATIONS, EVSES, DETAILS, DRIVERS or CARDS.</param>
 /// <param name="Added">The new records.</param>
 /// <param name="Changed">The records that get other values.</param>
 /// <param name="Unchanged">The records that have the file's values already.</param>

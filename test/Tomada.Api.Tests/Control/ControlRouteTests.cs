@@ -247,6 +247,8 @@ public sealed class ControlRouteTests : IAsyncLifetime
 
         await _node.CallAsync("POST /evses/posto-1/mode", """{"mode":"OUT_OF_SERVICE"}""");
         await _node.CallAsync("POST /offer-renewals", "{}");
+        await _node.CallAsync($"GET /location-details?location={s_location}");
+        await _node.CallAsync("POST /location-details", """{"location":"br-aaa/none"}""", 404);
         await _node.CallAsync("POST /evse-removals", """{"evse":"br-aaa/none"}""", 404);
     }
 

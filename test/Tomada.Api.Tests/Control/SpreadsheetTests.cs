@@ -99,6 +99,36 @@ public sealed class SpreadsheetTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Details_for_partners_are_imported_and_edited_without_opening_a_port()
+    {
+        const string Header = "Station,Connector,Postcode,Owner,Official EVSE ID\n";
+        const string Details = Header + "A-1,1,40020-000,Shopping Sul,br*abc*e1\n";
+        await ImportAsync(Stations);
+        await RejectAsync(Details + "A-2,1,40020-001", 3, "Postcode");
+        await RejectAsync(Details + "A-2,1,,,BRABCE1", 3, "Official EVSE ID");
+        await RejectAsync(Header + "A-2,1,,,BR*AAA*EDUAL", 2, "Official EVSE ID");
+        Assert.Equal("DETAILS 3+0", await ChangesAsync(Details));
+        await ImportAsync(Details);
+        Assert.Equal("", await ChangesAsync(Details));
+
+        await SetAsync(""" "postcode":"40020-000-1" """, 400);
+        await SetAsync(""" "evse":"br-aaa/a-2-1","officialId":"BR*ABC*1" """, 400);
+        await SetAsync(""" "evse":"br-aaa/none","officialId":"BR*ABC*E2" """, 400);
+        await SetAsync(""" "postcode":"1","evse":"br-aaa/a-2-1","officialId":"BRABCE1" """, 422);
+        LocationDetailsAnswer now = (await SetAsync(""" "owner":"" """, 200))
+            .Deserialize(ControlJson.Default.LocationDetailsAnswer)!;
+
+        Assert.Equal("40020-000", now.Postcode);
+        Assert.Null(now.Owner);
+        Assert.Equal("BR*ABC*E1", string.Concat(now.Evses.Select(each => each.OfficialId)));
+        Assert.Null((await _node.CallAsync("GET /ocpi")).GetProperty("listen").GetString());
+
+        Task<JsonElement> SetAsync(string fields, int status) => _node.CallAsync(
+            "POST /location-details", $$"""{ {{fields}},"location":"br-aaa/posto-sao-joao"}""",
+            status);
+    }
+
+    [Fact]
     public async Task Drivers_are_imported_once_and_never_get_the_card_of_another()
     {
         await RejectAsync(Drivers + ",Caio,Gold", 5, "Plan");

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Primitives;
 using static Tomada.Node.Ocpi.Tests.Feed.FeedWorld;
@@ -53,6 +54,58 @@ public sealed class FeedDetailTests
         await world.BaobaDatabase.WriteAsync(db => SiteDetails.Remove(db, id));
         await world.UntilAsync(() => world.Backend.Find("locations", Site)!["postal_code"] is null);
         Assert.Null(world.Context.Database.Read(db => SiteDetails.Find(db, id)));
+    }
+
+    [Theory]
+    [InlineData("br-aaa")]
+    [InlineData("br-bbb")]
+    public async Task Entered_details_are_sent_with_the_default_owner_and_capabilities(string name)
+    {
+        await using FeedWorld world = new();
+        CompanyId cpo = CompanyId.Parse(name);
+        LocationId id = new(cpo, "site");
+        string site = OutgoingIds.Of(id);
+        EvseId evse = world.Publish(cpo, "site", "e1");
+        await world.StartAsync();
+        await world.UntilStatusAsync(site, OutgoingIds.Of(evse), "AVAILABLE");
+        Assert.Equal(id, Assert.Single(ListIncomplete()));
+
+        SiteEdit[] edits =
+            [new(id, SiteField.Postcode, "40000"), new(id, SiteField.OfficialId, "BRABCE7", evse)];
+        await (cpo == Aratu ? world.Context.Database : world.BaobaDatabase)
+            .WriteAsync(db => OwnSiteDetails.Save(db, world.Ledger.State, cpo, edits));
+        await world.UntilAsync(
+            () => world.Backend.Find("locations", site)!.ContainsKey("postal_code"));
+
+        JsonObject sent = world.Backend.Find("locations", site)!;
+        FeedObjectTests.AssertValid("2.2.1", "Location", sent);
+        Assert.True(JsonNode.DeepEquals(sent["operator"], sent["owner"]));
+        Assert.Null(sent[OwnSiteDetails.Mark]);
+        FeedObjectTests.AssertHas(
+            """
+            {"evse_id":"BRABCE7","status":"AVAILABLE",
+             "capabilities":["RFID_READER","REMOTE_START_STOP_CAPABLE","RESERVABLE"]}
+            """,
+            sent["evses"]![0]!);
+        Assert.True(world.Feed.Directory.IsSentTo(world.Partner.Connection, id));
+        Assert.Empty(ListIncomplete());
+
+        List<LocationId> ListIncomplete() =>
+            world.Context.Database.Read(db => OwnSiteDetails.ListWithoutPostcode(db, cpo));
+    }
+
+    [Fact]
+    public async Task A_backends_details_cannot_be_edited()
+    {
+        await using FeedWorld world = new();
+        LocationId id = new(Baoba, "site");
+        JsonObject location = new() { [OwnSiteDetails.Mark] = true };
+        await world.BaobaDatabase.WriteAsync(db => SiteDetails.Put(db, id, location, []));
+
+        SiteEdit[] edits = [new(id, SiteField.Postcode, "40000")];
+        await Assert.ThrowsAsync<ControlProblemException>(() => world.BaobaDatabase.WriteAsync(
+            db => OwnSiteDetails.Save(db, world.Ledger.State, Baoba, edits)));
+        Assert.False(world.BaobaDatabase.Read(OwnSiteDetails.HasAny));
     }
 
     [Fact]

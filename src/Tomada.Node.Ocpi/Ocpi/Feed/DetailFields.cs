@@ -96,6 +96,7 @@ internal static class DetailFields
         ("connectors", Named(s_connector)));
 
     private static readonly Filter s_location = Fields(
+        (OwnSiteDetails.Mark, s_bool),
         ("postal_code", Id(10)),
         ("state", Text(20)),
         ("country", Letters(3)),

@@ -21,11 +21,15 @@ internal static class LocationJson
     private static readonly ILookup<string, string> s_countries = ZoneData
         .Places(LocalClock.Version).ToLookup(each => each.ZoneId, each => each.CountryCode);
 
+    /// <summary>The capabilities of an EVSE that no backend describes.</summary>
+    public static IEnumerable<string> DefaultCapabilities { get; } =
+        ["RFID_READER", "REMOTE_START_STOP_CAPABLE"];
+
     /// <summary>Writes a location without its EVSEs.</summary>
     public static JsonObject Write(LedgerState state, PutLocation location, JsonObject details)
     {
         CompanyId cpo = location.Location.Company;
-        JsonObject json = Copy(details, "evses");
+        JsonObject json = Copy(details, "evses", OwnSiteDetails.Mark);
         json["id"] = OutgoingIds.Of(location.Location);
         json["publish"] = true;
         json["name"] = location.Name;
@@ -43,8 +47,13 @@ internal static class LocationJson
         // Unless the node acts as a hub, only this field names the real CPO.
         MemberRecord? member =
             state.Members.GetValueOrDefault(cpo) ?? state.Parties.GetValueOrDefault(cpo)?.Member;
-        (json["operator"] ??= new JsonObject())["name"] =
-            FeedJson.Cut(member?.Name ?? cpo.Value, OperatorCharsMax);
+        string company = FeedJson.Cut(member?.Name ?? cpo.Value, OperatorCharsMax);
+        (json["operator"] ??= new JsonObject())["name"] = company;
+        if (!OwnSiteDetails.IsFromBackend(details))
+        {
+            json["owner"] ??= new JsonObject { ["name"] = company };
+        }
+
         json["opening_times"] = Write(location.Hours, state.Clock);
         return json;
     }
@@ -59,7 +68,7 @@ internal static class LocationJson
         json["uid"] = OutgoingIds.Of(evse.Evse);
         json["evse_id"] ??= OutgoingIds.PrintedId(evse.Evse);
         IEnumerable<string> capabilities = own is null
-            ? ["RFID_READER", "REMOTE_START_STOP_CAPABLE"]
+            ? DefaultCapabilities
             : own["capabilities"]?.AsArray().GetValues<string>() ?? [];
         if (evse.Guarantee != ReservationGuarantee.None)
         {

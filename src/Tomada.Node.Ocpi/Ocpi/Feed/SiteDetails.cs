@@ -66,6 +66,7 @@ internal static class SiteDetails
         }
 
         keyed["evses"] = named;
+        keyed.Remove(OwnSiteDetails.Mark);
         JsonObject details = DetailFields.Clean(keyed);
         bool isWhole = Fits(details);
         string text = (isWhole ? details : Shorten(details)).ToJsonString();

@@ -12,6 +12,8 @@ using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.DriverApp;
 using Tomada.Node.Imports;
+using Tomada.Node.Ocpi;
+using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sqlite;
@@ -22,7 +24,8 @@ namespace Tomada.Node.Control.Sheets;
 /// The routes that import a spreadsheet. An import checks every row before its first write, and
 /// writes only the differences, so the same file finishes one that was interrupted.
 /// </summary>
-internal sealed class SheetEndpoints(LedgerClient ledger, DriverAppService app, CardService cards)
+internal sealed class SheetEndpoints(
+    LedgerClient ledger, DriverAppService app, CardService cards, OcpiService ocpi)
 {
     /// <summary>Each key is a synced file, and a disk syncs several at once.</summary>
     private const int KeyWriters = 16;
@@ -115,7 +118,7 @@ internal sealed class SheetEndpoints(LedgerClient ledger, DriverAppService app, 
         SheetReport report = NewReport(sheet, context);
         if (sheet.HasStations)
         {
-            _ = new StationSheet(sheet, report, ledger.State, chargers, app.Registry);
+            _ = CompareStations(sheet, report, chargers);
         }
         else
         {
@@ -124,6 +127,10 @@ internal sealed class SheetEndpoints(LedgerClient ledger, DriverAppService app, 
 
         return report.Describe();
     }
+
+    private StationSheet CompareStations(
+        Sheet sheet, SheetReport report, ChargerAdmission chargers) =>
+        new(sheet, report, ledger.State, chargers, app.Registry, ocpi.Bridge?.Context.Database);
 
     private DriverSheet CompareDrivers(Sheet sheet, SheetReport report, HttpContext context) => new(
         sheet, report, app, ledger.Wall.LocalTimeZone,
@@ -158,7 +165,7 @@ internal sealed class SheetEndpoints(LedgerClient ledger, DriverAppService app, 
         Sheet sheet, ImportRun run, ChargerAdmission chargers, HttpContext context)
     {
         SheetReport report = NewReport(sheet, context);
-        StationSheet stations = new(sheet, report, ledger.State, chargers, app.Registry);
+        StationSheet stations = CompareStations(sheet, report, chargers);
         report.RequireValid(s_ignore.Flag(context));
         StaffGuard.SetLogSubject(context, Display.Count(report.ChangedRows, "station"));
         string[] urls = chargers.AddressesOf(stations.Access.Select(each => each.Station));
@@ -172,8 +179,19 @@ internal sealed class SheetEndpoints(LedgerClient ledger, DriverAppService app, 
         async Task StoreAsync(CancellationToken stop)
         {
             Body[] evses = await AddKeysAsync(stations, chargers);
-            if (await run.PublishAsync(ledger, [.. stations.Locations.Changes, .. evses])
-                && stations.Stations.Count > 0)
+            if (!await run.PublishAsync(ledger, [.. stations.Locations.Changes, .. evses]))
+            {
+                return;
+            }
+
+            if (stations.Details.Changes is { Count: > 0 } edits)
+            {
+                await ocpi.Open().Context.Database.WriteAsync(
+                    db => OwnSiteDetails.Save(db, ledger.State, ledger.Self, edits));
+                run.Count(edits.Count);
+            }
+
+            if (stations.Stations.Count > 0)
             {
                 await chargers.AddAllAsync(stations.Stations, stop);
                 run.Count(stations.Stations.Count);

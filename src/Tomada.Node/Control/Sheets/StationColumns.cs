@@ -39,9 +39,18 @@ internal static class StationColumns
     public static SheetColumn Password { get; } = new(
         "Password", "Senha", "authorizationkey", IsSecret: true);
 
+    public static SheetColumn Postcode { get; } = new(
+        "Postcode", "CEP", "postalcode zip zipcode codigopostal");
+
+    public static SheetColumn Owner { get; } = new(
+        "Site owner", "Proprietário do local", "owner proprietario");
+
+    public static SheetColumn OfficialId { get; } = new(
+        "Official EVSE ID", "ID oficial do EVSE", "officialid idoficial emi3 emi3id");
+
     public static SheetColumn[] All { get; } =
     [
         Station, Number, Plug, Power, Current, Tariff, Location, Address, City, Latitude, Longitude,
-        Zone, Label, Evse, Password,
+        Zone, Label, Evse, Password, Postcode, Owner, OfficialId,
     ];
 }

@@ -6,6 +6,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chargers;
 using Tomada.Node.Devices;
 using Tomada.Node.Roaming;
+using Tomada.Node.Sqlite;
 using Tomada.Ocpp;
 using Tomada.Primitives;
 
@@ -29,7 +30,7 @@ internal sealed class StationSheet
 
     public StationSheet(
         Sheet sheet, SheetReport report, LedgerState state, ChargerAdmission chargers,
-        DeviceRegistry registry)
+        DeviceRegistry registry, Database? ocpi)
     {
         (_report, _state, _chargers, _registry) = (report, state, chargers, registry);
         _known = chargers.ListChargers().ToDictionary(each => each.Station);
@@ -37,6 +38,7 @@ internal sealed class StationSheet
         _identities = _known.ToDictionary(each => each.Key, each => each.Value.Id);
         _evses = new SheetEvses(state, registry.Company);
         Locations = new SheetLocations(state, registry.Company, report);
+        Details = new SheetDetails(state, registry.Company, report, ocpi);
         report.ReadEach(
             sheet.Rows.Select(row => (Row: row, Id: row[StationColumns.Station])).GroupBy(
                 each => (each.Id.Value.ToUpperInvariant(), each.Id.IsEmpty ? each.Row.Line : 0),
@@ -45,6 +47,8 @@ internal sealed class StationSheet
     }
 
     public SheetLocations Locations { get; }
+
+    public SheetDetails Details { get; }
 
     /// <summary>The EVSEs to publish. Each still needs the key of its station.</summary>
     public List<(string Station, PutEvse Evse)> Evses { get; } = [];
@@ -104,14 +108,14 @@ internal sealed class StationSheet
         int before = _report.Changes;
         PutLocation location = Locations.Read(rows, present);
         _unread.Remove(place);
-        List<string> details = [Describe(location)];
+        List<string> details = [Describe(location) + Details.ReadLocation(rows, location.Location)];
         _report.ReadEach(evses, own =>
         {
             ChargerEvse? old = served.FirstOrDefault(each => each.Id == own[0].Evse);
             (PutEvse evse, ChargerEvse now) = _evses.Read(own, location.Location, key, old);
             served = old is null ? served.Add(now) : served.Replace(old, now);
             CompareEvse(station, evse);
-            details.Add(Describe(evse));
+            details.Add(Describe(evse) + Details.ReadEvse(own, location.Location));
         });
         CompareStation(
             new WantedCharger(id, station, known is null, served, null), known,

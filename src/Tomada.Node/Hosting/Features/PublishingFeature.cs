@@ -15,6 +15,7 @@ internal static class PublishingFeature
         .AddRoutes<LedgerClient>(PublishedEndpoints.Map)
         .AddRoutes<LedgerClient>(OfferEndpoints.Map)
         .AddRoutes<LedgerClient>(PriceEndpoint.Map)
+        .AddRoutes<LocationDetailsEndpoints>(LocationDetailsEndpoints.Map)
         .AddRoutes<SetupEndpoints>(SetupEndpoints.Map)
         .AddRoutes(MapImports);
 

@@ -27,6 +27,7 @@
   import OcppSettings from './OcppSettings.svelte';
   import RemoteActions from './RemoteActions.svelte';
   import Reservations from './Reservations.svelte';
+  import RoamingDetails from './RoamingDetails.svelte';
   import ServiceActions from './ServiceActions.svelte';
   import {
     addressOf, backendOf, evseLink, locationLink, nameOf, offerOf, percent, toneOf,
@@ -131,6 +132,7 @@
               </section>
             {/if}
             <EvseDetails {detail} changed={page.refresh} />
+            {#if !backend}<RoamingDetails location={location.id} evse={id} />{/if}
           </div>
         </div>
       {/if}

@@ -17,6 +17,7 @@
   import LocationMap from './LocationMap.svelte';
   import NotFound from './NotFound.svelte';
   import Reservations from './Reservations.svelte';
+  import RoamingDetails from './RoamingDetails.svelte';
   import ServiceActions from './ServiceActions.svelte';
   import { addressOf, locationLink, locationRows } from './status';
   import { t } from './texts';
@@ -74,6 +75,7 @@
           <LocationMap rows={[location]} />
         </div>
       {/if}
+      {#if !location.backend}<RoamingDetails location={id} />{/if}
     {/if}
   {/snippet}
 </Loaded>

@@ -59,6 +59,7 @@ export const t = texts({
   'action.setWebhook': ['Set up webhook', 'Configurar webhook'],
   'action.testWebhook': ['Send test webhook', 'Enviar webhook de teste'],
   'action.stopWebhook': ['Turn off webhook', 'Desativar webhook'],
+  'action.setLocationDetails': ['Set postcode, owner or EVSE ID', 'Definir CEP, proprietário ou ID de EVSE'],
   'action.removeEvses': ['Delete charge point or location', 'Excluir ponto de recarga ou local'],
   'action.setEvseMode': ['Change charge point service', 'Alterar serviço do ponto de recarga'],
   'action.renewOffers': ['Renew offers', 'Renovar ofertas'],

@@ -32,6 +32,7 @@ export const t = texts({
   remedy: ['Correction', 'Correção'],
   details: ['Details', 'Detalhes'],
   'kind.LOCATIONS': ['Locations', 'Locais'],
+  'kind.DETAILS': ['Postcodes, owners and official IDs', 'CEPs, proprietários e IDs oficiais'],
   'kind.STATIONS': ['Charging stations', 'Estações de recarga'],
   'kind.EVSES': ['Charge points', 'Pontos de recarga'],
   'kind.DRIVERS': ['Drivers', 'Motoristas'],
