@@ -208,7 +208,7 @@ public sealed class StorageTests : IDisposable
             new(Database.Open(other.Path, GatewayTables.Spec), TimeSpan.Zero);
         ChargerRecords active = Records;
         ChargerRecords restored = new(standby, active.Station);
-        RecordCopy copy = new(_folder.Path, active);
+        RecordCopy copy = CopyOf(active);
         TransactionStore transactions = new(active, 1, []);
         for (int step = 0; step < 40; step++)
         {
@@ -221,13 +221,14 @@ public sealed class StorageTests : IDisposable
             Assert.Equal(expected, Describe(Load().At("evse")));
 
             copy.Update(isWanted: true);
-            Assert.Empty(new RecordCopy(_folder.Path, restored).Restore());
+            Assert.Empty(CopyOf(restored).Restore());
             Assert.Equal(expected, Describe(new TransactionStore(restored, 1, []).At("evse")));
         }
 
         long syncs = _store.Syncs;
         copy.Update(isWanted: true);
         Assert.Equal(syncs, _store.Syncs);
+        active.Write("meter-dc", "5");
         copy.Update(isWanted: false);
         Assert.False(File.Exists(Path.Combine(_folder.Path, RecordCopy.FileName)));
     }
@@ -241,7 +242,7 @@ public sealed class StorageTests : IDisposable
         Records.Write("meter-dc", "5");
         Write(RecordCopy.FileName, text);
 
-        string damaged = Assert.Single(new RecordCopy(_folder.Path, Records).Restore());
+        string damaged = Assert.Single(CopyOf(Records).Restore());
 
         Assert.Equal((text, "5"), (File.ReadAllText(damaged), Records.Read("meter-dc")));
     }
@@ -285,6 +286,8 @@ public sealed class StorageTests : IDisposable
         TimeSpan.Zero);
 
     private TransactionStore Load(string station = "cp-1") => new(new(_store, station), 1, []);
+
+    private RecordCopy CopyOf(ChargerRecords rows) => new(_folder.Path, rows, TimeProvider.System);
 
     private void Crash()
     {

@@ -55,10 +55,10 @@ internal sealed partial class EmbeddedGateway(
         using PeriodicTimer retry = new(s_retry);
         while (await retry.WaitForNextTickAsync(stop))
         {
+            RequestCopies();
             if (ReadListen() is not { } listen)
             {
                 _failure = null;
-                RequestCopies();
                 continue;
             }
 

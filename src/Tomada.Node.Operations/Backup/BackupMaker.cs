@@ -285,7 +285,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         string folder = Path.Combine(dataDirectory, GatewayDatabase.Folder);
         if (GatewayDatabase.IsRemote(folder))
         {
-            if (!GatewayDatabase.AreCopiesRequested(folder))
+            if (!GatewayDatabase.HasCopies(folder))
             {
                 Warnings.Add(
                     $"{GatewayDatabase.Name} is not in the backup, because its gateway last ran on "

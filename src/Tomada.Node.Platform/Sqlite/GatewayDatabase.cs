@@ -15,6 +15,7 @@ internal static class GatewayDatabase
     public const string FileName = "gateway.db";
     public const string HostFileName = "gateway.host";
     public const string CopyRequestName = "copy-records";
+    public const string CopyName = "records.json";
 
     /// <summary>Its path in a data directory.</summary>
     public const string Name = $"{Folder}/{FileName}";
@@ -64,6 +65,10 @@ internal static class GatewayDatabase
                 break;
         }
     }
+
+    /// <summary>Returns whether the gateway has begun to write the requested copies.</summary>
+    public static bool HasCopies(string gatewayFolder) => AreCopiesRequested(gatewayFolder)
+        && Directory.EnumerateFiles(gatewayFolder, CopyName, SearchOption.AllDirectories).Any();
 
     public static bool AreCopiesRequested(string gatewayFolder) =>
         File.Exists(Path.Combine(gatewayFolder, CopyRequestName));

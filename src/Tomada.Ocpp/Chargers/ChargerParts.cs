@@ -34,7 +34,7 @@ internal sealed class ChargerParts
         Directory.CreateDirectory(folder);
         MakePrivate(folder);
         Records = new ChargerRecords(store, config.Station);
-        Copy = new RecordCopy(folder, Records);
+        Copy = new RecordCopy(folder, Records, Wall);
         DamagedFiles = [.. Copy.Restore(), .. new ReleasedFiles(folder, Records).Move()];
         Array.ForEach(DamagedFiles, path => Odd(ReleasedFiles.Explain(path)));
         Profile = new ChargerProfile(this);

@@ -14,11 +14,12 @@ internal sealed record CopiedRecords(
 /// Copies one charging station's rows into a file. A node on another machine cannot open the
 /// gateway's database, so its backups, shipped events and standby carry this file instead.
 /// </summary>
-internal sealed class RecordCopy(string folder, ChargerRecords records)
+internal sealed class RecordCopy(string folder, ChargerRecords records, TimeProvider wall)
 {
-    public const string FileName = "records.json";
+    public const string FileName = GatewayDatabase.CopyName;
 
-    // It rises in the database first, so only a lost or older database is behind the file.
+    // It rises in the database first, so only a lost or older database is behind the file. The
+    // time keeps it rising after both were lost.
     private const string RevisionName = "copy-revision";
 
     private readonly string _path = Path.Combine(folder, FileName);
@@ -45,17 +46,18 @@ internal sealed class RecordCopy(string folder, ChargerRecords records)
         if (copy.Revision > records.Store.Read(0, ReadRevision))
         {
             records.Store.Write(db => Replace(db, copy));
+            _copiedChanges = records.Changes;
         }
 
         return [];
     }
 
-    /// <summary>Writes the file if a row has changed. Deletes a file that is no longer wanted,
-    /// because it has card IDs.</summary>
+    /// <summary>Writes the file if a row has changed. Deletes a file that is no longer wanted
+    /// and has become outdated, because it has card IDs.</summary>
     /// <exception cref="IOException">The disk is full or failing.</exception>
     public void Update(bool isWanted)
     {
-        if (!isWanted && _mayExist)
+        if (!isWanted && _mayExist && _copiedChanges != records.Changes)
         {
             File.Delete(_path);
             (_mayExist, _copiedChanges) = (false, null);
@@ -74,9 +76,13 @@ internal sealed class RecordCopy(string folder, ChargerRecords records)
         _copiedChanges = changes;
     }
 
+    private static bool IsIntact(KeyValuePair<string, string> record) => record.Value is { } text
+        && (!record.Key.StartsWith(TransactionRows.Folder, StringComparison.Ordinal)
+            || TransactionRows.Parse(text) is { Key: not null });
+
     private CopiedRecords Take(SqliteConnection db)
     {
-        long revision = ReadRevision(db) + 1;
+        long revision = Math.Max(ReadRevision(db) + 1, wall.GetUtcNow().ToUnixTimeMilliseconds());
         records.Put(db, RevisionName, revision.ToString(CultureInfo.InvariantCulture));
         return new(
             revision,
@@ -107,6 +113,7 @@ internal sealed class RecordCopy(string folder, ChargerRecords records)
                 File.ReadAllBytes(_path), ChargerJson.Default.CopiedRecords);
             bool isIntact = copy is { Records: not null, Finished: not null }
                 && copy.Records.GetValueOrDefault(RevisionName) == $"{copy.Revision}"
+                && copy.Records.All(IsIntact)
                 && copy.Finished.TrueForAll(each => each is { Key: not null });
             return isIntact ? copy : null;
         }

@@ -52,8 +52,9 @@ internal sealed class TransactionRows(ChargerRecords records)
             $"SELECT json FROM finished_transactions WHERE station = ?1 AND {condition}",
             row => Parse(row.GetString(0)), records.Station, value);
 
+    /// <summary>Reads those that finished last. A long one can have a low number.</summary>
     public List<OcppTransaction> Newest(SqliteConnection db, int count) =>
-        Finished(db, "true ORDER BY number DESC LIMIT ?2", count);
+        Finished(db, "true ORDER BY rowid DESC LIMIT ?2", count);
 
     public OcppTransaction? Find(SqliteConnection db, int number) =>
         records.Select(db, NameOf(number)) is { } json
