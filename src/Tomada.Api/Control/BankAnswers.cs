@@ -43,6 +43,8 @@ public sealed record BankReviewAnswer(
 /// <param name="OffersPix">Whether the node can return a Pix code for it.</param>
 /// <param name="Rebate">Whether it pays a rebate or another adjustment. Such a payment is not on
 /// the ledger, and its number is always 1000.</param>
+/// <param name="Outside">Whether it pays the invoice of a roaming partner. `rebate` is then true
+/// too, because it is not on the ledger either.</param>
 public sealed record BankPaymentAnswer(
     string Reference,
     string ShortReference,
@@ -59,7 +61,8 @@ public sealed record BankPaymentAnswer(
     string? Hold,
     string? File,
     bool OffersPix,
-    bool Rebate = false);
+    bool Rebate = false,
+    bool Outside = false);
 
 /// <summary>An entry of the bank journal.</summary>
 /// <param name="Id">Its ID.</param>

@@ -26,6 +26,7 @@ public sealed record InvoiceListAnswer(
 /// <param name="CanceledBy">The number of the document that has canceled it.</param>
 /// <param name="Rebate">Whether it is a rebate or another adjustment, which is not netted.</param>
 /// <param name="Adjustment">The payment reference, if it is the credit of a single charge.</param>
+/// <param name="Outside">Whether it is for a roaming partner, which pays it by transfer.</param>
 public sealed record InvoiceAnswer(
     string Number,
     string Buyer,
@@ -39,7 +40,8 @@ public sealed record InvoiceAnswer(
     string? Replaces = null,
     string? CanceledBy = null,
     bool Rebate = false,
-    string? Adjustment = null);
+    string? Adjustment = null,
+    bool Outside = false);
 
 /// <summary>The sums of an invoice. Those of a credit note are negative.</summary>
 /// <param name="Net">The amount without tax.</param>

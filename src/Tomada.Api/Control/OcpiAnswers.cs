@@ -31,11 +31,14 @@ public sealed record OcpiAnswer(
 /// <param name="IgnoredCdrs">The CDRs of the last 100 days that the node acknowledged and that
 /// belong to no session, such as those of the backend's own customers.</param>
 /// <param name="PaymentProvider">Whether it takes the payments of guests.</param>
+/// <param name="Partner">`EMSP` or `HUB` for a roaming partner outside the network.</param>
+/// <param name="Warning">What to check if the connection may belong to another company.</param>
 public sealed record OcpiConnectionAnswer(
     string Name, string State, string? Failure, string[] Parties, string NetworkParty, bool Hub,
     string? Version, string? BusinessName, string? Url, string[] Roles, string[] Modules,
     string[] Origins, OcpiSettingValue[] Settings, Timestamp? LastSeen, long Unsent, long Problems,
-    int Evses, long IgnoredCdrs = 0, bool PaymentProvider = false);
+    int Evses, long IgnoredCdrs = 0, bool PaymentProvider = false, string? Partner = null,
+    string? Warning = null);
 
 /// <summary>One setting of a connection.</summary>
 /// <param name="Name">The option of <c>tomada ocpi set</c>, without its dashes.</param>
@@ -55,11 +58,14 @@ public sealed record OcpiSettingValue(string Name, string Value);
 /// <param name="Token">The backend's token A.</param>
 /// <param name="PaymentProvider">Whether it takes the payments of guests. It is then an eMSP that
 /// can only start sessions at the company's own EVSEs. Default: false.</param>
+/// <param name="Partner">`EMSP` or `HUB` for a roaming partner outside the network. It gets only
+/// the company's own EVSEs, and its eMSPs get invoices. Default: one of the company's backends.
+/// </param>
 public sealed record AddOcpiRequest(
     string Name, string[] Parties, string? NetworkParty = null, bool? Hub = null,
     string? Role = null, string? Version = null, string[]? Origins = null,
     OcpiSettingValue[]? Settings = null, string? Url = null, string? Token = null,
-    bool? PaymentProvider = null);
+    bool? PaymentProvider = null, string? Partner = null);
 
 /// <summary>Changes a connection. What is left out stays as it is.</summary>
 /// <param name="Parties">Replaces the parties that the backend may act for.</param>

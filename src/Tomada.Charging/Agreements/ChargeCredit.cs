@@ -29,20 +29,13 @@ public sealed record ChargeCredit(
     bool IsPenalty = false,
     EvseId? Evse = null)
 {
-    private static readonly Codec<TaxPart> s_part = RecordCodec<TaxPart>.Part()
-        .OptionalValue(1, "rateMicros", x => x.RateMicros, Codecs.Int(0, int.MaxValue))
-        .Field(2, "energyWh", x => x.EnergyWh, Codecs.Long(0, int.MaxValue))
-        .Field(3, "energyNet", x => x.EnergyNet, Money.Codec)
-        .Field(4, "net", x => x.Net, Money.Codec)
-        .Field(5, "tax", x => x.Tax, Money.Codec);
-
     public static Codec<ChargeCredit> Codec { get; } = RecordCodec<ChargeCredit>.Versioned(1)
         .Field(1, "charge", x => x.Charge, ChargeId.Codec)
         .Field(2, "nettedIn", x => x.NettedIn, Codecs.Int(1, LedgerLimits.PeriodMax))
         .Field(3, "bookedIn", x => x.BookedIn, Codecs.Int(1, LedgerLimits.PeriodMax))
         .Field(4, "from", x => x.From, Money.Codec)
         .Field(5, "to", x => x.To, Money.Codec)
-        .Field(6, "parts", x => x.Parts, Codecs.List(s_part, 1, PriceLimits.RebateSumsMax))
+        .Field(6, "parts", x => x.Parts, Codecs.List(TaxPart.Codec, 1, PriceLimits.RebateSumsMax))
         .Field(7, "isReverseCharged", x => x.IsReverseCharged, Codecs.Bool)
         .Field(8, "isPenalty", x => x.IsPenalty, Codecs.Bool)
         .OptionalValue(9, "evse", x => x.Evse, EvseId.Codec);

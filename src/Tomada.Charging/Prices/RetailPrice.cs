@@ -22,7 +22,13 @@ public sealed record RetailPrice(Money Original, TaxPart Owed, Money Margin)
     /// retail price falls by the same share, as after a credit.</param>
     public static RetailPrice Of(
         PriceRule? rule, ImmutableArray<TaxPart> list, Money? maximum = null,
-        Money? remaining = null, (ImmutableArray<TaxPart> Full, Money Asked)? lowered = null)
+        Money? remaining = null, (ImmutableArray<TaxPart> Full, Money Asked)? lowered = null) =>
+        Split(rule, list, maximum, remaining, lowered).Price;
+
+    /// <summary>Does the same, and also returns what is owed at each tax rate.</summary>
+    public static (RetailPrice Price, ImmutableArray<TaxPart> Parts) Split(
+        PriceRule? rule, ImmutableArray<TaxPart> list, Money? maximum, Money? remaining,
+        (ImmutableArray<TaxPart> Full, Money Asked)? lowered)
     {
         Money listTotal = Repricing.TotalOf(list);
 
@@ -46,13 +52,17 @@ public sealed record RetailPrice(Money Original, TaxPart Owed, Money Margin)
             retail = TaxSplit.Reduce(retail, most);
         }
 
-        TaxPart owed = Credited(retail);
-        return new(Repricing.TotalOf(retail), owed, owed.Net - Credited(list).Net);
+        ImmutableArray<TaxPart> left = Credited(retail);
+        TaxPart owed = Sum(left);
+        return (new(Repricing.TotalOf(retail), owed, owed.Net - Sum(Credited(list)).Net), left);
 
         // Nothing remains of a withdrawn session, even if its list price was 0.
-        TaxPart Credited(ImmutableArray<TaxPart> parts) => remaining is { Amount: 0 } nothing
-            ? TaxSplit.Of(nothing)[0]
-            : Repricing.Scaled(parts, listTotal, remaining ?? listTotal)
-                .Aggregate((sum, each) => sum.Plus(each))!;
+        ImmutableArray<TaxPart> Credited(ImmutableArray<TaxPart> parts) =>
+            remaining is { Amount: 0 } nothing
+                ? TaxSplit.Of(nothing)
+                : Repricing.Scaled(parts, listTotal, remaining ?? listTotal);
+
+        static TaxPart Sum(ImmutableArray<TaxPart> parts) =>
+            parts.Aggregate((sum, each) => sum.Plus(each))!;
     }
 }

@@ -15,6 +15,13 @@ namespace Tomada.Charging;
 /// <param name="Tax">The tax.</param>
 public sealed record TaxPart(int? RateMicros, long EnergyWh, Money EnergyNet, Money Net, Money Tax)
 {
+    public static Codec<TaxPart> Codec { get; } = RecordCodec<TaxPart>.Part()
+        .OptionalValue(1, "rateMicros", x => x.RateMicros, Codecs.Int(0, int.MaxValue))
+        .Field(2, "energyWh", x => x.EnergyWh, Codecs.Long(0, int.MaxValue))
+        .Field(3, "energyNet", x => x.EnergyNet, Money.Codec)
+        .Field(4, "net", x => x.Net, Money.Codec)
+        .Field(5, "tax", x => x.Tax, Money.Codec);
+
     public Money Total => Net + Tax;
 
     public TaxPart Plus(TaxPart other) => new(

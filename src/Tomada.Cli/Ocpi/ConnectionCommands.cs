@@ -11,7 +11,7 @@ internal static class ConnectionCommands
 {
     private const string AddHelp =
         """
-        Connect one of your backends by OCPI.
+        Connect one of your backends, or a roaming partner, by OCPI.
 
         With --url and --token-file, the node starts the credentials handshake. Without --url, the
         command prints the node's versions URL and a token A, with which the backend starts it.
@@ -19,6 +19,7 @@ internal static class ConnectionCommands
         Examples:
           tomada ocpi add main --data aratu --party BR-AAA
           tomada ocpi add main --data aratu --party BR-AAA --url URL --token-file token-a.txt
+          tomada ocpi add hub --data aratu --partner hub --party FR-007
         """;
 
     private const string SetHelp =
@@ -92,6 +93,10 @@ internal static class ConnectionCommands
         Option<bool> hub = options.Add<bool>("--hub", "Show each member as its own party.");
         Option<bool> provider = options.Add<bool>(
             "--payment-provider", "Let it take guests' payments, only at your own EVSEs.");
+        Option<string> partner = options.Add<string>(
+            "--partner",
+            "Sell to a roaming partner outside the network: emsp or hub. It sees your own party "
+            + "and EVSEs, and gets invoices. Default: one of your own backends.");
         Option<string[]> origins =
             options.Add<string[]>("--origin", $"{OriginHelp} Default: none.");
         options.AddSettings(showsDefaults: true);
@@ -113,7 +118,7 @@ internal static class ConnectionCommands
                     name, parsed.GetRequiredValue(parties), parsed.GetValue(networkParty),
                     parsed.GetValue(hub), parsed.GetValue(role), parsed.GetValue(version),
                     parsed.GetValue(origins), options.ReadSettings(parsed), parsed.GetValue(url),
-                    token, parsed.GetValue(provider) ? true : null),
+                    token, parsed.GetValue(provider) ? true : null, parsed.GetValue(partner)),
                 stop);
             Report(added, file);
         });
@@ -224,6 +229,11 @@ internal static class ConnectionCommands
     private static void Report(OcpiHandshakeAnswer result, FileInfo? tokenFile)
     {
         OcpiConnectionAnswer connection = result.Connection;
+        if (connection.Warning is { } warning)
+        {
+            Console.Error.WriteLine($"Warning: {warning}");
+        }
+
         if (result.Token is not { } token)
         {
             string registered = $"Registered {connection.Name} with OCPI {connection.Version}.";
@@ -235,7 +245,9 @@ internal static class ConnectionCommands
             }
 
             TextLayout.WriteLine(
-                $"{registered} Its roles are {string.Join(", ", connection.Roles)}.");
+                connection.Partner == "HUB"
+                    ? $"{registered} Enable its eMSPs in the staff app, on the connection's page."
+                    : $"{registered} Its roles are {string.Join(", ", connection.Roles)}.");
             return;
         }
 

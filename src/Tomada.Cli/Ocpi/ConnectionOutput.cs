@@ -107,6 +107,7 @@ internal static class ConnectionOutput
         Console.WriteLine($"{connection.Name}: {connection.State.ToLowerInvariant()}");
         string mode = connection.Hub ? "as a hub" : "as one party";
         mode += connection.PaymentProvider ? ", with only your EVSEs (payment provider)" : "";
+        mode += connection.Partner is null ? "" : ", with only your EVSEs (roaming partner)";
         (string Label, string? Text)[] rows =
         [
             ("failure", connection.Failure),

@@ -4,7 +4,7 @@ namespace Tomada.Import.Ocpi;
 public static class PagingLimits
 {
     /// <summary>Objects in one list. A longer one fails.</summary>
-    public const int ObjectsMax = 5_000_000;
+    public const int ObjectsMax = 10_000_000;
 
     /// <summary>Pages in a row without a new object, while a list changes. More fail.</summary>
     public const int StallsMax = 20;

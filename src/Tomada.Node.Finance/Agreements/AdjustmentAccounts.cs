@@ -13,7 +13,7 @@ namespace Tomada.Node.Agreements;
 internal sealed record OwnAdjustment(Adjustment Debt, PaymentReference Reference, bool IsOverdue)
 {
     /// <summary>Above every number on the ledger, so that no transaction can name it.</summary>
-    private const int PaymentNumber = 1_000;
+    public const int PaymentNumber = 1_000;
 
     /// <summary>Whether a bank entry can belong to it.</summary>
     public bool IsKnownToBank => Debt.Total.Amount != 0

@@ -26,6 +26,11 @@ internal sealed record BankLedger(
     /// <summary>The rebates and credits that a bank entry can belong to.</summary>
     public IReadOnlyList<(PaymentReference Reference, Payment Payment)> Rebates { get; init; } = [];
 
+    /// <summary>The invoices of eMSPs outside the network, which are not on the ledger either.
+    /// </summary>
+    public IReadOnlyDictionary<PaymentId, Payment> Outside { get; init; } =
+        new Dictionary<PaymentId, Payment>();
+
     public DateOnly Today => DayOf(Now);
 
     public IEnumerable<OwnPayment> Open() => (
@@ -35,6 +40,7 @@ internal sealed record BankLedger(
         select Own(period, payment, payment.Number)).Concat(
         Rebates.Where(each => each.Payment.IsOpen)
             .Select(each => Find(new PaymentId(each.Reference.Period, each.Reference.Number)))
+            .Concat(Outside.Where(each => each.Value.IsOpen).Select(each => Find(each.Key)))
             .OfType<OwnPayment>());
 
     public OwnPayment? Find(PaymentId id) =>
@@ -52,13 +58,16 @@ internal sealed record BankLedger(
     /// <summary>Two rebates with the same number would be confused, so neither is found.</summary>
     private Payment? FindRebate(PaymentId id) =>
         Rebates.Where(x => (x.Reference.Period, x.Reference.Number) == (id.Period, id.Number))
-            .ToArray() is [var only] ? only.Payment : null;
+            .ToArray() is [var only] ? only.Payment : Outside.GetValueOrDefault(id);
 
     private OwnPayment Own(Period period, Payment payment, int number)
     {
         OwnPayment own = new(
             PaymentReference.Of(Network, period.Number, number), payment, payment.To == Company,
-            DayOf(period.Until!.Value));
+            DayOf(period.Until!.Value))
+        {
+            IsOutside = payment == Outside.GetValueOrDefault(new(period.Number, number)),
+        };
         return payment.IsOpen ? Complete(own, period) : own;
     }
 

@@ -29,6 +29,13 @@ internal sealed class BankService(
     /// <summary>Is called after a request that may have changed the journal.</summary>
     public Action? Saved { get; set; }
 
+    /// <summary>Lists the payments of eMSPs outside the network.</summary>
+    public Func<CancellationToken, Task<Dictionary<PaymentId, Payment>>> ListOutside { get; set; } =
+        _ => Task.FromResult<Dictionary<PaymentId, Payment>>([]);
+
+    /// <summary>Records that one of those has arrived.</summary>
+    public Func<PaymentReference, Task>? ConfirmOutside { get; set; }
+
     public Task<T> RunAsync<T>(Func<BankSession, T> work, CancellationToken stop) =>
         RunAsync(session => Task.FromResult(work(session)), saves: true, stop);
 
@@ -102,6 +109,12 @@ internal sealed class BankService(
     private async Task<string?> SubmitAsync(
         PaymentMatch match, bool isPortuguese, CancellationToken stop)
     {
+        if (match.Own.IsOutside)
+        {
+            await ConfirmOutside!(match.Own.Reference);
+            return null;
+        }
+
         if (match.Own.Reference.IsRebate)
         {
             adjustments.MarkPaid(match.Own.Reference.ToString(), match.Own.Payment.Amount);
@@ -155,6 +168,7 @@ internal sealed class BankService(
             state.Periods.Values.Where(each => each.State == PeriodState.Closed),
             number => number < open ? history.Period(number) : null)
         {
+            Outside = await ListOutside(stop),
             Rebates =
             [
                 .. all.Where(each => each.IsKnownToBank)

@@ -36,7 +36,8 @@ internal static class BankViews
             match.Hold is { } hold ? NameOf(hold) : null,
             match.Orders.LastOrDefault(each => each.Group is not null)?.File,
             offersPix,
-            own.Reference.IsRebate);
+            own.Reference.IsRebate,
+            own.IsOutside);
     }
 
     public static BankEntryAnswer Of(UnmatchedEntry unmatched, string network) =>

@@ -2,6 +2,7 @@ using Tomada.Charging;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi;
@@ -50,11 +51,22 @@ internal sealed class OcpiContext : IDisposable
 
     public OcpiPulls Pulls { get; }
 
-    /// <summary>Returns a payment provider's present plan; null for the list price.</summary>
+    /// <summary>Returns the plan of a provider or a partner; null for the list price.</summary>
     public Func<OcpiConnection, RetailPlan?> PlanOf { get; set; } = _ => null;
+
+    /// <summary>Returns the present plans of a hub's parties that have or had their own.</summary>
+    public Func<OcpiConnection, Dictionary<OcpiParty, RetailPlan?>> PartyPlansOf { get; set; } =
+        _ => [];
+
+    /// <summary>Returns the plan that one of a hub's parties has of its own, or null.</summary>
+    public Func<OcpiConnection, OcpiParty, RetailPlan?> OwnPlanOf { get; set; } = (_, _) => null;
 
     /// <summary>The wall time of the last restore in Unix ms; null if there was none.</summary>
     public long? RestoredAtMs { get; init; }
+
+    /// <summary>Returns the plan that applies to one party of a connection.</summary>
+    public RetailPlan? FindPlan(OcpiConnection connection, OcpiParty party) =>
+        OwnPlanOf(connection, party) ?? PlanOf(connection);
 
     public void Dispose()
     {

@@ -9,8 +9,8 @@ using Tomada.Primitives;
 namespace Tomada.Node.Ocpi;
 
 /// <summary>
-/// Starts the OCPI bridge when the node has a connection, or must still prune the card IDs of a
-/// removed one. Until then it opens no file and no port, and runs no timer. Thread-safe.
+/// Starts the OCPI bridge when the node has a connection or location details, or must still prune
+/// card IDs. Until then it opens no file and no port, and runs no timer. Thread-safe.
 /// </summary>
 internal sealed class OcpiService : IAsyncDisposable
 {
@@ -124,6 +124,7 @@ internal sealed class OcpiService : IAsyncDisposable
 
         using Database database = OcpiDatabase.Open(dataDirectory, OcpiModules.Tables);
         return OcpiPartners.Read(database).Count > 0
+            || database.Read(OwnSiteDetails.HasAny)
             || database.Read(Cpo.ChargingModule.HasCardIds);
     }
 }

@@ -12,9 +12,9 @@ using Tomada.Primitives;
 namespace Tomada.Node.Sessions;
 
 /// <summary>
-/// Books what the company's drivers owe. Each change of a charge marks its leg. Booking then adds
-/// the difference between the present price and the leg's lines, so it can always be repeated.
-/// Thread-safe.
+/// Books what the company's drivers and outside eMSPs owe. Each change of a charge marks its leg.
+/// Booking then adds the difference between the present price and the leg's lines, so it can always
+/// be repeated. Thread-safe.
 /// </summary>
 internal sealed class DriverBills(
     HandlerLedger ledger, BillStore store, Func<SessionSources> sources)
@@ -40,6 +40,19 @@ internal sealed class DriverBills(
         }
 
         await BookAsync(ct);
+        await ClosePeriodsAsync(ct);
+    }
+
+    /// <summary>Completes the lines of outside eMSPs in the periods that have ended.</summary>
+    public async Task ClosePeriodsAsync(CancellationToken ct)
+    {
+        LedgerState state = ledger.State();
+        Period open = state.Periods[state.OpenPeriodNumber];
+        if (store.Read(rows => rows.Outside.FindClosed()) < open.Number - 1)
+        {
+            await BookAsync(ct);
+            await store.WriteAsync(rows => rows.Outside.Close(open.Number - 1, open.From), ct);
+        }
     }
 
     /// <summary>Prepares a month's export. Returns true if it has ended, and gets no more lines.
@@ -119,15 +132,37 @@ internal sealed class DriverBills(
     }
 
     /// <summary>One damaged row must not stop all bills. Its session counts as unpriced.</summary>
-    private static DriverSale? TryFind(SaleFinder finder, LegId leg)
+    private Action<BillRows> Price(SessionSources records, SaleFinder finder, BillMark mark)
     {
         try
         {
-            return finder.Find(leg);
+            if (records.Emsp!.Find(mark.Leg) is { Backend.Payer: not null } session)
+            {
+                OutsideBooking? booking = OutsideBooking.Of(
+                    session, records.Cpo?.FindByGrant(session.Authorization!.Value),
+                    records.Emsp.Plans);
+                return rows => BookOutside(rows, mark, booking);
+            }
+
+            DriverSale? sale = finder.Find(mark.Leg);
+            return rows => Book(rows, mark, sale);
         }
         catch (StoreCorruptException)
         {
-            return null;
+            return rows => Book(rows, mark, null);
+        }
+    }
+
+    private void BookOutside(BillRows rows, BillMark mark, OutsideBooking? booking)
+    {
+        if (booking is null)
+        {
+            // It is tried again like a driver's session that has no price yet.
+            Book(rows, mark, null);
+        }
+        else if (rows.Remove(mark))
+        {
+            booking.Book(rows.Outside, ledger.State(), mark.Leg, mark.Since);
         }
     }
 
@@ -170,10 +205,11 @@ internal sealed class DriverBills(
             marks = store.Read(rows => rows.ListDue(after, ledger.Now(), EmspLimits.BatchMax));
 
             // The view is taken after the marks, so it has every change that they stand for.
-            SaleFinder finder = new(sources());
+            SessionSources records = sources();
+            SaleFinder finder = new(records);
             await store.WriteEachAsync(
-                marks.ConvertAll(mark => (Mark: mark, Sale: TryFind(finder, mark.Leg))),
-                (rows, each) => Book(rows, each.Mark, each.Sale), ct);
+                marks.ConvertAll(mark => Price(records, finder, mark)),
+                (rows, book) => book(rows), ct);
         }
         while (marks.Count == EmspLimits.BatchMax);
     }

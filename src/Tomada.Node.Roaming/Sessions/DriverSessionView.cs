@@ -20,7 +20,7 @@ internal static class DriverSessionView
                 { HasEnded: false } => "CHARGING",
                 _ => session.Owner == self ? "OWN" : "ENDED",
             },
-            session.Card?.Number, session.Driver, session.Cdr?.Session.ToString(),
+            session.OwnCard, session.Driver, session.Cdr?.Session.ToString(),
             session.Cdr is null ? null : session.WhyReview(state.Evse, state.EnergyWh));
     }
 }

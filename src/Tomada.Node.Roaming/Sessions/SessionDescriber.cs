@@ -218,7 +218,7 @@ internal sealed class SessionDescriber(SessionSources sources)
         {
             Driver = driver,
             DriverName = driver is null ? null : sources.NameOf(driver),
-            Card = session?.Card?.Number,
+            Card = session?.OwnCard,
         };
     }
 }

@@ -8,6 +8,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Partners;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Statements;
 using Tomada.Node.Storage;
@@ -20,7 +21,7 @@ namespace Tomada.Node.Control;
 /// <summary>The routes that list, issue and download the company's invoices.</summary>
 internal sealed class InvoiceEndpoints(
     LedgerClient ledger, StatementPages statements, NodeStore store, RebateCalculator rebates,
-    AgreementStore agreements, DetailsExchange details)
+    AgreementStore agreements, DetailsExchange details, OutsideAccounts outside)
 {
     private const string ZipType = "application/zip";
 
@@ -173,6 +174,8 @@ internal sealed class InvoiceEndpoints(
                 state.MayPrecede(ended.Until!.Value, store.Holds.LostBeforeMs),
             IsNotIssued = isConfirmed,
             Rules = state.Rules,
+            ReadOutsideAsync = stop => outside.ReadLinesAsync(period, stop),
+            OutsidePaymentMs = (long)OutsideLimits.PayWithin.TotalMilliseconds,
             Rebates = rebates.SignedIn(period),
             Credits = [.. agreements.Credits.Where(each => each.Terms.BookedIn == period)],
         };

@@ -7,7 +7,8 @@ namespace Tomada.Node.Control;
 
 /// <summary>
 /// Reports the invoices of the last closed period that are ready, but not issued. A company that
-/// invoices elsewhere has entered no legal details, so it has none.
+/// invoices elsewhere has entered no legal details, so it has none. The drafts for roaming partners
+/// always count, because nobody pays without them.
 /// </summary>
 internal sealed class InvoiceWatch(Func<CancellationToken, Task<InvoiceListAnswer?>> listNewest)
 {
@@ -30,7 +31,7 @@ internal sealed class InvoiceWatch(Func<CancellationToken, Task<InvoiceListAnswe
 
     private static IEnumerable<HealthFinding> Find(InvoiceListAnswer list) =>
         from each in list.Items
-        where each is { IssuedOn: null, Problems: [] }
+        where each is { IssuedOn: null, Problems: [] } or { IssuedOn: null, Outside: true }
         group each.Amounts.Total.Amount by each.Amounts.Total.Currency into drafts
         let total = new Money(drafts.Sum(), drafts.Key)
         select new HealthFinding(

@@ -39,7 +39,7 @@ internal sealed class RetailPlanEndpoints(DriverAppService drivers, OcpiService 
                 : self().AssignAsync(request, context));
     }
 
-    private static ControlProblemException? RejectUnknown(PlanRows rows, string? name) =>
+    public static ControlProblemException? RejectUnknown(PlanRows rows, string? name) =>
         name is null || rows.List().Exists(each => each.Name == name)
             ? null
             : ControlProblem.NotFound(

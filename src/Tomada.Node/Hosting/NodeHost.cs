@@ -172,6 +172,7 @@ public static class NodeHost
         .Add(DeviceFeature.Register)
         .Add(OcpiFeature.Register)
         .Add(DriverAppFeature.Register)
+        .Add(FinanceFeature.RegisterOutside)
         .Add(EvseMonitorFeature.Register)
         .AddFeature<ShippingFeature, EventShipper?>()
         .AddFeature<UptimeFeature, UptimeReport>()

@@ -26,11 +26,11 @@ public static class BankFileLimits
     public const int ValueLengthMax = 65_536;
 
     /// <summary>Maximum number of records in the accounts file.</summary>
-    public const int AccountsMax = 1_000;
+    public const int AccountsMax = 5_000;
 
     /// <summary>Days for which a partner's changed account causes a warning.</summary>
     public const int ChangedAccountDays = 45;
 
     /// <summary>Largest accounts file.</summary>
-    public const int AccountsBytesMax = 1_024 * 1_024;
+    public const int AccountsBytesMax = 4 * 1_024 * 1_024;
 }

@@ -71,6 +71,11 @@ public sealed record PaymentReference(string Network, int Period, int Number)
     public static PaymentReference OfCredit(Digest network, IssuedCredit credit) =>
         Derive(network, credit.Terms.NettedIn, credit.Id);
 
+    /// <summary>So has that of an invoice to an eMSP outside the network.</summary>
+    public static PaymentReference OfOutside(
+        Digest network, int period, CompanyId cpo, CompanyId emsp, Currency currency) => Derive(
+        network, period, Digest.Of(Encoding.UTF8.GetBytes($"outside {cpo} {emsp} {currency}")));
+
     public static PaymentReference Of(Digest network, Adjustment adjustment) =>
         adjustment.Rebate is { } rebate
             ? OfRebate(network, rebate.Own ?? rebate.Partners!, adjustment.Total.Currency)

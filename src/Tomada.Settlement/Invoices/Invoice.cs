@@ -41,9 +41,10 @@ internal readonly record struct TaxCategory(string Code, decimal Percent)
 /// allow next to other categories (BR-O-11).</param>
 /// <param name="IsRebate">Whether it holds an adjustment, which is not netted.</param>
 /// <param name="Credit">The payment reference, if that is the credit of one charge.</param>
+/// <param name="IsOutside">Whether its charges came through a roaming partner.</param>
 internal readonly record struct InvoiceKey(
     CompanyId Seller, CompanyId Buyer, Currency Currency, bool IsUntaxed, bool IsRebate = false,
-    string? Credit = null)
+    string? Credit = null, bool IsOutside = false)
 {
     /// <summary>Whether it holds the rebate of a roaming agreement.</summary>
     public bool IsDiscount => IsRebate && Credit is null;
@@ -51,7 +52,7 @@ internal readonly record struct InvoiceKey(
     public bool Matches(InvoiceAnswer invoice) =>
         invoice.Buyer == Buyer.Value && invoice.Amounts.Total.Currency == Currency
         && invoice.Untaxed == IsUntaxed && invoice.Rebate == IsRebate
-        && invoice.Adjustment == Credit;
+        && invoice.Adjustment == Credit && invoice.Outside == IsOutside;
 }
 
 /// <summary>The sum of similar charges. The amounts of a credit are negative.</summary>
@@ -116,6 +117,9 @@ internal sealed record Invoice(
 
     /// <summary>The last whole day for the period's payments, if the rules set one.</summary>
     public DateOnly? PayBy { get; init; }
+
+    /// <summary>The seller's account, for an invoice that is paid by transfer.</summary>
+    public string? PayTo { get; init; }
 
     /// <summary>EN 16931 allows amounts with at most two decimals.</summary>
     public bool FitsUbl => Currency.Exponent <= 2;

@@ -82,6 +82,13 @@ internal static class InvoiceChecks
                 + "destaca imposto."];
         }
 
+        if (charges.Key.IsOutside && invoice is { PayTo: null, IsCreditNote: false })
+        {
+            yield return t[
+                "It names no account to pay to. Add your own under Bank accounts.",
+                "Ela não informa a conta para pagamento. Cadastre a sua em Contas bancárias."];
+        }
+
         // Rounding moves each row by about one minor unit at most.
         Money rounding = charges.Amounts.Rounding;
         if (Math.Abs(rounding.Amount) > charges.Rows + 1)

@@ -51,6 +51,31 @@ internal sealed class InvoiceSums(
         }
     }
 
+    /// <summary>Sums the sales to eMSPs outside the network, which the statement lacks.</summary>
+    public IEnumerable<InvoiceCharges> SumOutside(IEnumerable<StatementLine> lines, int period)
+    {
+        Dictionary<InvoiceKey, InvoiceCharges> sums = [];
+        foreach (StatementLine line in lines)
+        {
+            foreach (TaxPart part in line.Taxes.Where(each => each.Total.Amount != 0))
+            {
+                InvoiceKey key = KeyOf(line, part, isRebate: false) with { IsOutside = true };
+                if (!sums.TryGetValue(key, out InvoiceCharges? sum))
+                {
+                    PaymentReference reference = PaymentReference.OfOutside(
+                        network, period, company, key.Buyer, key.Currency);
+                    sums[key] = sum = new(key, spool) { Reference = reference.ToString() };
+                }
+
+                sum.Add(
+                    line, part, TaxCategory.Of(part.RatePercent(), line.IsReverseCharged),
+                    DayOf(line.Time, zone));
+            }
+        }
+
+        return sums.Values;
+    }
+
     public async Task<InvoiceCharges[]> ReadAsync(
         Statement statement, IReadOnlyList<AgreedRebate> rebates, CancellationToken stop)
     {

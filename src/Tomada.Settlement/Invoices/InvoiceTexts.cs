@@ -57,6 +57,10 @@ public sealed class InvoiceTexts
         { Cancels.Number: var old } => this[
             $"This document cancels {old} in full. A new one replaces it, and no payment changes.",
             $"Este documento cancela {old}. Outro o substitui, e nenhum pagamento muda."],
+        { Charges.Key.IsOutside: true, IsCreditNote: true } => this[
+            "This amount is set off against your unpaid invoices, or else refunded.",
+            "Este valor é abatido das suas faturas em aberto ou, se não houver, devolvido."],
+        { Charges.Key.IsOutside: true } => Transfer(invoice),
         { Charges.Key.Credit: { } credit } => this[
             "This amount is not netted. It is refunded by a separate transfer with the reference "
             + $"{credit}.",
@@ -107,6 +111,19 @@ public sealed class InvoiceTexts
 
     internal string Day(DateOnly day) =>
         day.ToString(this["yyyy-MM-dd", "dd/MM/yyyy"], CultureInfo.InvariantCulture);
+
+    private string Transfer(Invoice invoice)
+    {
+        string? reference = invoice.Charges.Reference;
+        string due = invoice.PayBy is { } day && !(day < invoice.IssuedOn)
+            ? this[$"by {Day(day)}", $"até {Day(day)}"]
+            : this["on receipt", "à vista"];
+        string account =
+            invoice.PayTo is { } to ? this[$" Our account is {to}.", $" Nossa conta é {to}."] : "";
+        return this[
+            $"Pay {due}, by transfer with the reference {reference}.",
+            $"Pague {due}, por transferência com a referência {reference}."] + account;
+    }
 
     /// <summary>A draft has none, because a later vote on the rules would change it.</summary>
     private string Deadlines(Invoice invoice)

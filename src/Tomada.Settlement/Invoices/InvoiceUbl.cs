@@ -42,7 +42,7 @@ internal sealed class InvoiceUbl(Invoice invoice)
             Group("PaymentMeans", Field("PaymentMeansCode", invoice switch
             {
                 _ when invoice.IsWithin("NL") => StandingAgreement,
-                { Charges.Key.IsRebate: true } => NotDefined,
+                { Charges.Key: { IsRebate: true } or { IsOutside: true } } => NotDefined,
                 _ => ClearingBetweenPartners,
             })),
             Group("PaymentTerms", Field("Note", _texts.Terms(invoice))),

@@ -44,6 +44,16 @@ public sealed record InvoiceSource(
     /// open.</summary>
     public IReadOnlyList<IssuedCredit> Credits { get; init; } = [];
 
+    /// <summary>Reads the closed period's sales to eMSPs outside the network.</summary>
+    public Func<CancellationToken, Task<IEnumerable<StatementLine>>> ReadOutsideAsync
+    {
+        get;
+        init;
+    } = _ => Task.FromResult<IEnumerable<StatementLine>>([]);
+
+    /// <summary>How long after the period's end those eMSPs must pay.</summary>
+    public long? OutsidePaymentMs { get; init; }
+
     /// <summary>The network's rules. Without them, invoices state no deadlines.</summary>
     public Rules? Rules { get; init; }
 
@@ -123,6 +133,14 @@ public sealed class PeriodInvoices(
                 $"O período {source.Period} não tem uma fatura emitida {number} para substituir."]);
         using Spool spool = archive.CreateSpool();
         (Plan plan, Invoice[] all) = await PlanDraftsAsync(issued, spool, stop);
+        if (old.Outside && !all.Any(each =>
+            each.Charges.Key.Matches(old) && each.Charges.Total == old.Amounts.Total))
+        {
+            throw UserException.Failed(messages[
+                $"This node no longer has all charges of invoice {number}, as after a restore.",
+                $"Este nó não tem mais todas as cobranças da fatura {number}."]);
+        }
+
         Invoice draft = all.FirstOrDefault(each => each.Charges.Key.Matches(old))
             ?? throw UserException.Failed(messages[
                 $"This node has not fetched the rebate of {number} from its partner again yet.",
@@ -191,6 +209,15 @@ public sealed class PeriodInvoices(
     private static bool Stands(InvoiceAnswer invoice) =>
         invoice is { IssuedOn: not null, Cancels: null, CanceledBy: null };
 
+    private static string? DescribeAccount(PaymentAccounts accounts, InvoiceKey key) =>
+        InvoiceParty.Clean(accounts.Find(key.Seller, key.Currency) switch
+        {
+            { Iban: { } iban } => $"IBAN {iban}",
+            { Number: not null } x => $"{x.Bic ?? x.BankCode} {x.Branch} {x.Number}",
+            { PixKey: { } pix } => $"Pix {pix}",
+            _ => null,
+        });
+
     /// <summary>A rebate names its period's invoice, also if both are issued together.</summary>
     private static Invoice WithCorrected(Invoice invoice, IEnumerable<InvoiceAnswer> issued)
     {
@@ -258,13 +285,17 @@ public sealed class PeriodInvoices(
         ILookup<bool, InvoiceCharges> isSale =
             (isClosed ? await sums.ReadAsync(statement, source.Rebates, stop) : [])
             .Concat(sums.SumCredits(source.Credits))
+            .Concat(
+                isClosed ? sums.SumOutside(await source.ReadOutsideAsync(stop), period.Number) : [])
             .ToLookup(each => each.Key.Seller == statement.Company);
         Invoice[] all =
         [
             .. isSale[true].Select((each, index) => Draft(each, index + 1, accounts) with
             {
                 DisputeBy = source.Rules is null ? null : LastDay(LedgerLimits.EndedStaysMs),
-                PayBy = LastDay(source.Rules?.PaymentMs),
+                PayBy =
+                    LastDay(each.Key.IsOutside ? source.OutsidePaymentMs : source.Rules?.PaymentMs),
+                PayTo = each.Key.IsOutside ? DescribeAccount(accounts, each.Key) : null,
             }),
         ];
         RequireSame(issued, all);
@@ -318,7 +349,7 @@ public sealed class PeriodInvoices(
     /// </summary>
     private void RequireSame(InvoiceAnswer[] issued, Invoice[] all)
     {
-        if (issued.Where(old => (old.Cancels ?? old.Replaces) is null && !old.Rebate)
+        if (issued.Where(old => (old.Cancels ?? old.Replaces) is null && !old.Rebate && !old.Outside)
             .FirstOrDefault(old => !all.Any(each => each.Number == old.Number
                 && each.Charges.Key.Matches(old) && each.Charges.Total == old.Amounts.Total))
             is { Number: var number })
@@ -346,6 +377,8 @@ public sealed class PeriodInvoices(
         {
             { Credit: { } reference } => $"A-{reference[^10..]}{untaxed}",
             { IsRebate: true } => $"D-{key.Buyer.Value.ToUpperInvariant()}-{key.Currency}{untaxed}",
+            { IsOutside: true } =>
+                $"P-{key.Buyer.Value.ToUpperInvariant()}-{key.Currency}{untaxed}",
             _ => $"{place:00}",
         };
         return new(
@@ -387,7 +420,8 @@ public sealed class PeriodInvoices(
         invoice.Cancels?.Number,
         invoice.Replaces?.Number,
         Rebate: invoice.Charges.Key.IsRebate,
-        Adjustment: invoice.Charges.Key.Credit);
+        Adjustment: invoice.Charges.Key.Credit,
+        Outside: invoice.Charges.Key.IsOutside);
 
     private void WriteFiles(Invoice[] invoices, WriteInvoiceFile write)
     {

@@ -36,6 +36,7 @@ public sealed class Statement
     // Includes the lines outside the date range, to compare with the ledger.
     private readonly Dictionary<(int Period, Currency Currency), long> _positions = [];
     private bool _lacksHistory;
+    private bool _isOutside;
 
     private Statement(
         Func<long?, CancellationToken, Task<StatementPage>> read, StatementPage first,
@@ -74,8 +75,8 @@ public sealed class Statement
     public PartnerTotals Partners { get; }
 
     /// <summary>Whether the statement is one whole period whose payments are fixed.</summary>
-    public bool HasAdvice =>
-        Range.IsAll && !SpansPeriods && Period.State is PeriodState.Closed or PeriodState.Final;
+    public bool HasAdvice => !_isOutside
+        && Range.IsAll && !SpansPeriods && Period.State is PeriodState.Closed or PeriodState.Final;
 
     /// <param name="read">Gets the page before a log index.</param>
     /// <param name="stop">Cancels the request.</param>
@@ -93,6 +94,26 @@ public sealed class Statement
     public static async Task<Statement> OpenLinesAsync(
         Func<long?, CancellationToken, Task<StatementPage>> read, DateRange range,
         CancellationToken stop) => new(read, await read(null, stop), range);
+
+    /// <summary>Opens the statement of the sales to eMSPs outside the network.</summary>
+    /// <param name="company">The seller.</param>
+    /// <param name="period">The period.</param>
+    /// <param name="totals">What the lines must add up to in each currency.</param>
+    /// <param name="lines">The lines.</param>
+    /// <param name="range">Selects among them.</param>
+    public static Statement OfOutside(
+        CompanyId company, Period period, IEnumerable<Money> totals,
+        IEnumerable<StatementLine> lines, DateRange range)
+    {
+        Period own = period with
+        {
+            Positions = [.. totals.Select(each => new Position(company, each))],
+            Payments = [],
+        };
+        StatementPage page =
+            new(new(company.Value, own, null, null, [], [], Complete: true, null), lines);
+        return new((_, _) => Task.FromResult(page), page, range) { _isOutside = true };
+    }
 
     /// <summary>Reads the lines. Call it only once, because it adds up the totals.</summary>
     public async IAsyncEnumerable<StatementLine> LinesAsync(

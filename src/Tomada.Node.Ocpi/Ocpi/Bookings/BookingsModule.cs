@@ -169,12 +169,12 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
     public void Dispose() => _emsp?.RemoveLegSource(FindLeg);
 
     private static bool HasBookings(OcpiConnection connection, OcpiVersion version) =>
-        (version >= OcpiVersion.V230 && !connection.IsPaymentProvider)
+        (version >= OcpiVersion.V230 && connection.IsOwnBackend)
         || HasTrips(connection, version);
 
     private static bool HasTrips(OcpiConnection connection, OcpiVersion version) =>
         version >= OcpiVersion.V221 && connection.IsOn(OcpiSettings.Trips)
-        && !connection.IsPaymentProvider;
+        && connection.IsOwnBackend;
 
     private static bool IsSettled(Reservation value) => !value.IsOpen || value.Cancellation is null;
 

@@ -32,9 +32,9 @@ internal sealed class ReserveCommands(
 
     public Task<CommandReply> ReserveAsync(OcpiRequest request, CancellationToken _)
     {
-        if (request.Partner.Connection.IsPaymentProvider)
+        if (!request.Partner.Connection.IsOwnBackend)
         {
-            return Task.FromResult(new CommandReply("NOT_SUPPORTED", "Guests cannot reserve."));
+            return Task.FromResult(new CommandReply("NOT_SUPPORTED", "Only members can reserve."));
         }
 
         return context.Ledger.State().Edition.HasBackendEvses

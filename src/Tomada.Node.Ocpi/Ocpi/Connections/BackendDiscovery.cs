@@ -78,7 +78,7 @@ internal static class BackendDiscovery
                 : string.Concat(name.EnumerateRunes().Where(each => each.Value >= ' ').Take(100)),
             ClaimedRoles =
             [
-                .. roles.Select(ReadRole).OfType<BackendRole>().Distinct()
+                .. roles.Select(each => ReadRole(connection, each)).OfType<BackendRole>().Distinct()
                     .OrderByDescending(each => connection.AllowedParties.Contains(each.Party))
                     .Take(4 * OcpiLimits.PartiesMax),
             ],
@@ -105,11 +105,12 @@ internal static class BackendDiscovery
         }
     }
 
-    private static BackendRole? ReadRole(OcpiFields role) =>
+    private static BackendRole? ReadRole(OcpiConnection connection, OcpiFields role) =>
         role.Text("role").ToUpperInvariant() switch
         {
             "CPO" => new BackendRole(role.Party(), OcpiRole.Cpo),
             "EMSP" => new BackendRole(role.Party(), OcpiRole.Emsp),
+            "HUB" when connection.Outside == OutsideKind.Hub => new(role.Party(), OcpiRole.Emsp),
             _ => null,
         };
 

@@ -126,11 +126,13 @@ internal sealed partial class OcpiClient(OcpiPartners partners, OcpiPartner part
             && ModuleIds.RoleOf(call.Module, call.Side) is { } role)
         {
             OcpiParty from = call.From ?? connection.Party;
-            OcpiParty to = call.To ?? connection.PartiesAs(role).FirstOrDefault(from);
             request.Headers.Add("OCPI-from-country-code", from.CountryCode);
             request.Headers.Add("OCPI-from-party-id", from.PartyId);
-            request.Headers.Add("OCPI-to-country-code", to.CountryCode);
-            request.Headers.Add("OCPI-to-party-id", to.PartyId);
+            if (FindReceiver(connection, call, role) is { } to)
+            {
+                request.Headers.Add("OCPI-to-country-code", to.CountryCode);
+                request.Headers.Add("OCPI-to-party-id", to.PartyId);
+            }
         }
 
         if (body is not null)
@@ -140,6 +142,18 @@ internal sealed partial class OcpiClient(OcpiPartners partners, OcpiPartner part
         }
 
         return request;
+    }
+
+    private static OcpiParty? FindReceiver(OcpiConnection connection, OcpiCall call, OcpiRole role)
+    {
+        if (connection.IsGireve)
+        {
+            return connection.HubParty;
+        }
+
+        return call.IsOpenRouted
+            ? null
+            : call.To ?? connection.PartiesAs(role).FirstOrDefault(call.From ?? connection.Party);
     }
 
     private static async Task<OcpiResponse> ReadAsync(

@@ -17,6 +17,15 @@ internal enum ConnectionState
     Removing,
 }
 
+/// <summary>The kinds of roaming partners outside the network.</summary>
+internal enum OutsideKind
+{
+    Emsp,
+
+    /// <summary>It forwards the messages of any number of eMSPs.</summary>
+    Hub,
+}
+
 /// <summary>One role of one of a backend's parties.</summary>
 internal sealed record BackendRole(OcpiParty Party, OcpiRole Role)
 {
@@ -38,11 +47,31 @@ internal sealed record OcpiConnection(
     /// <summary>Whether each member appears as its own party.</summary>
     public bool IsHub { get; init; }
 
-    /// <summary>For a payment provider, this company, whose EVSEs are the only ones that it gets.
-    /// It never changes, so a provider has no card or reservation from an earlier time.</summary>
+    /// <summary>For a payment provider or a roaming partner: this company, whose EVSEs are the only
+    /// ones that it gets. It never changes, so neither has a card or reservation from before.
+    /// </summary>
     public CompanyId? GuestsOf { get; init; }
 
-    public bool IsPaymentProvider => GuestsOf is not null;
+    /// <summary>Present for a roaming partner. It never changes either.</summary>
+    public OutsideKind? Outside { get; init; }
+
+    public bool IsOutside => Outside is not null;
+
+    public bool IsOwnBackend => GuestsOf is null;
+
+    public bool IsPaymentProvider => !IsOwnBackend && !IsOutside;
+
+    /// <summary>An outside hub's own party.</summary>
+    public OcpiParty? HubParty => Outside == OutsideKind.Hub ? AllowedParties[0] : null;
+
+    /// <summary>Gireve must be the receiver of every request, and has no list of tokens. These are
+    /// its production and test parties.</summary>
+    public bool IsGireve => Version >= OcpiVersion.V221
+        && HubParty is { CountryCode: "FR", PartyId: "007" or "107" };
+
+    /// <summary>Whether it is asked about unknown cards. OCPI 2.1.1 would not return their tokens.
+    /// </summary>
+    public bool AuthorizesUnknown => IsOutside && Version >= OcpiVersion.V221;
 
     /// <summary>The only role that the backend may take; null allows both.</summary>
     public OcpiRole? OnlyRole { get; init; }
@@ -96,7 +125,7 @@ internal sealed record OcpiConnection(
         : $"The backend's roles ({string.Join(", ", ClaimedRoles.Take(8))}) include no "
             + $"{OnlyRole?.ToString().ToUpperInvariant() ?? "CPO or EMSP"} role of "
             + $"{string.Join(", ", AllowedParties)}. Allow its party with 'tomada ocpi set {Name} "
-            + "--party'.";
+            + "--party'." + (ClaimedRoles.IsEmpty ? " Add a hub with '--partner hub'." : "");
 
     public OcpiConnection WithPlainToken(bool isPlain) =>
         this with { Tokens = Tokens with { IsPlain = isPlain } };
@@ -134,6 +163,12 @@ internal sealed record OcpiConnection(
 
     public IEnumerable<OcpiParty> PartiesAs(OcpiRole? role) =>
         Roles.Where(each => role is null || each.Role == role).Select(x => x.Party).Distinct();
+
+    /// <summary>Returns whether it may act for a party. A hub acts for all but this company.
+    /// </summary>
+    public bool ActsFor(OcpiParty party, OcpiRole? role) => Outside == OutsideKind.Hub
+        ? party != Party && party.Company != GuestsOf
+        : PartiesAs(role).Contains(party);
 
     public string Get(OcpiSetting setting) =>
         Settings.TryGetValue(setting.Name, out string? value) ? value : setting.Default;

@@ -23,16 +23,23 @@ internal sealed class OcpiCrawler(
             return $"The backend does not offer the Sender interface of {module}.";
         }
 
+        OcpiConnection connection = partner.Connection;
+        if (connection.IsGireve && module == ModuleIds.Tokens)
+        {
+            // An empty list lets the tokens that the node has learned from taps expire.
+            return null;
+        }
+
         // Some backends return only the objects of the party in the routing headers.
-        OcpiParty[] parties =
-            [.. partner.Connection.PartiesAs(ModuleIds.RoleOf(module, OcpiSide.Sender))];
+        OcpiRole? role = ModuleIds.RoleOf(module, OcpiSide.Sender);
+        OcpiParty[] parties = [.. connection.PartiesAs(role)];
         HashSet<OcpiParty> covered = [];
         foreach (OcpiParty party in parties.Where(each => !covered.Contains(each)))
         {
             string? why = await new OcpiCrawler(partner, module, kind, from, party, path).ReadAsync(
                 page =>
                 {
-                    List<JsonObject> own = [.. page.Where(each => IsOwn(each, parties, party))];
+                    List<JsonObject> own = [.. page.Where(x => IsOwn(x, connection, role, party))];
                     covered.UnionWith(own.Select(each => new OcpiFields(each).Party()));
                     return own.Count > 0 ? takePage(own) : Task.CompletedTask;
                 },
@@ -47,12 +54,14 @@ internal sealed class OcpiCrawler(
     }
 
     /// <summary>An object without a party gets the one that was asked.</summary>
-    private static bool IsOwn(JsonObject item, OcpiParty[] parties, OcpiParty asked)
+    private static bool IsOwn(
+        JsonObject item, OcpiConnection connection, OcpiRole? role, OcpiParty asked)
     {
+        asked = connection.HubParty is null ? asked : RequestParties.OfContract(item) ?? asked;
         item["country_code"] ??= asked.CountryCode;
         item["party_id"] ??= asked.PartyId;
         return OcpiParty.From(item["country_code"]!.ToString(), item["party_id"]!.ToString())
-            is { } party && parties.Contains(party);
+            is { } party && connection.ActsFor(party, role);
     }
 
     private async Task<string?> ReadAsync(

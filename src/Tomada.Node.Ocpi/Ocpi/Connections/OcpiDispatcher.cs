@@ -178,7 +178,8 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
         OcpiParty from = RequestParties.Find(
             connection, route, values, body,
             RequestParties.FromHeaders(exchange.Http.Headers, "from"));
-        if (!connection.PartiesAs(route.CallerRole).Contains(from))
+        OcpiParty? sender = RequestParties.FindSender(connection, exchange.Http.Headers);
+        if (!connection.ActsFor(from, route.CallerRole) || from != (sender ?? from))
         {
             return new OcpiReply(
                 404, OcpiStatus.InvalidParameters, null,
@@ -191,6 +192,7 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
         {
             To = RequestParties.FromHeaders(exchange.Http.Headers, "to") is { } to
                 && !connection.AllowedParties.Contains(to) ? to : null,
+            Sender = sender,
             Body = body,
             Path = values,
             Query = exchange.Http.Query,

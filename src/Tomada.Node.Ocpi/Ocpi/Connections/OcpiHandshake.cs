@@ -179,9 +179,12 @@ internal sealed class OcpiHandshake(
 
     private JsonObject Describe(OcpiConnection connection, string token)
     {
+        string? name = members()
+            .FirstOrDefault(x => connection.IsOutside && x.Company == connection.GuestsOf)?.Name;
+
         // From OCPI 2.3.0 on, a hub has no role of its own, and lists the parties behind it.
         bool listsMembers = connection is { IsHub: true, Version: >= OcpiVersion.V230 };
-        (OcpiParty Party, string Name) network = (connection.Party, "Tomada");
+        (OcpiParty Party, string Name) network = (connection.Party, name ?? "Tomada");
         IEnumerable<JsonObject> roles =
             from each in listsMembers
                 ? connection.HubParties(members()).DefaultIfEmpty(network)

@@ -26,6 +26,9 @@ internal sealed record OcpiPull(
     /// <summary>Runs after the last page, and never after a failed or incomplete pull.</summary>
     public Func<PullRun, CancellationToken, Task>? CompleteAsync { get; init; }
 
+    /// <summary>Selects the connections to pull from; null for all.</summary>
+    public Func<OcpiConnection, bool>? IsWanted { get; init; }
+
     /// <summary>How far a full pull reaches back; null for no limit.</summary>
     public TimeSpan? LookBack { get; init; }
 }
@@ -88,8 +91,8 @@ internal sealed class OcpiPulls(
         async Task<Due> StepAsync(CancellationToken stop)
         {
             TimeSpan wait = OcpiLimits.PollEvery;
-            foreach (OcpiPull pull in Offered(partner).Where(each =>
-                ModuleIds.RoleOf(each.Module, OcpiSide.Sender) == role && partner.IsResponding))
+            foreach (OcpiPull pull in Offered(partner).Where(each => partner.IsResponding
+                && (ModuleIds.RoleOf(each.Module, OcpiSide.Sender) ?? OcpiRole.Emsp) == role))
             {
                 if (UntilDue(partner, pull) <= TimeSpan.Zero)
                 {
@@ -108,7 +111,8 @@ internal sealed class OcpiPulls(
         _pulls.ForEach(pull => _schedules.TryRemove((partner, pull.Module), out _));
 
     private IEnumerable<OcpiPull> Offered(OcpiPartner partner) =>
-        _pulls.Where(each => partner.Offers(each.Module, OcpiSide.Sender));
+        _pulls.Where(each => partner.Offers(each.Module, OcpiSide.Sender)
+            && each.IsWanted?.Invoke(partner.Connection) != false);
 
     private Schedule ScheduleOf(OcpiPartner partner, OcpiPull pull) =>
         _schedules.GetOrAdd((partner, pull.Module), _ => new Schedule());

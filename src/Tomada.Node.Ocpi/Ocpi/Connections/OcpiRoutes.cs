@@ -36,6 +36,10 @@ internal sealed record OcpiRequest(OcpiPartner Partner, OcpiParty From)
     /// <summary>The receiver in the routing headers, if there is one.</summary>
     public OcpiParty? To { get; init; }
 
+    /// <summary>The eMSP for which a roaming partner sends it, and whose objects are the only ones
+    /// that it reaches. Null if the connection itself sends it.</summary>
+    public OcpiParty? Sender { get; init; }
+
     /// <summary>Null if the request has no body.</summary>
     public JsonObject? Body { get; init; }
 
@@ -47,6 +51,8 @@ internal sealed record OcpiRequest(OcpiPartner Partner, OcpiParty From)
 
     /// <summary>The body's fields. It throws if there is no body.</summary>
     public OcpiFields Fields => new(Body ?? throw new OcpiFieldException("The body", "is missing"));
+
+    public bool Reaches(string party) => Sender is null || Sender.ToString() == party;
 
     public string? QueryValue(string name) => Query[name] is [{ Length: > 0 } value, ..]
         ? value

@@ -10,6 +10,37 @@ internal static class RequestParties
         OcpiParty.From(
             headers[$"OCPI-{direction}-country-code"], headers[$"OCPI-{direction}-party-id"]);
 
+    /// <summary>Returns the <see cref="OcpiRequest.Sender"/>. Only the hub can vouch for it.
+    /// </summary>
+    /// <exception cref="OcpiFieldException">The headers name no party of the partner.</exception>
+    public static OcpiParty? FindSender(OcpiConnection connection, IHeaderDictionary headers)
+    {
+        bool isNamed = headers.ContainsKey("OCPI-from-party-id")
+            || headers.ContainsKey("OCPI-from-country-code");
+        if (!connection.IsOutside || !isNamed)
+        {
+            return null;
+        }
+
+        // A single eMSP has nothing of another party, so its headers may be swapped.
+        if (connection is { Outside: OutsideKind.Emsp, AllowedParties: [var only] })
+        {
+            return only;
+        }
+
+        if (FromHeaders(headers, "from") is not { } sender || !connection.ActsFor(sender, null))
+        {
+            throw new OcpiFieldException("OCPI-from-party-id", "must be a party of this partner");
+        }
+
+        return sender == connection.HubParty ? null : sender;
+    }
+
+    /// <summary>A token of OCPI 2.1.1 has no party, but an eMI3 contract ID starts with it.
+    /// </summary>
+    public static OcpiParty? OfContract(JsonObject token) => OcpiParty.From(string.Concat(
+        (OcpiJson.TextOf(token, "contract_id") ?? "").Where(char.IsAsciiLetterOrDigit).Take(5)));
+
     /// <summary>
     /// Returns the party that a request acts for. The path and the body decide, because many
     /// backends omit or swap the routing headers.

@@ -21,10 +21,11 @@ internal sealed class BackendTokens : IDisposable
     private readonly SemaphoreSlim _writing = new(1);
     private readonly SemaphoreSlim _patching = new(1);
     private readonly OcpiContext _context;
+    private readonly OutsideParties _outside;
 
-    public BackendTokens(OcpiContext context, BackendCards cards)
+    public BackendTokens(OcpiContext context, BackendCards cards, OutsideParties outside)
     {
-        (_context, Cards) = (context, cards);
+        (_context, Cards, _outside) = (context, cards, outside);
         context.Routes.Map(
             new(HttpMethod.Get, ModuleIds.Tokens, OcpiSide.Receiver, Template,
                 DataKind: ObjectKind.Token),
@@ -45,13 +46,15 @@ internal sealed class BackendTokens : IDisposable
     /// <exception cref="OcpiFieldException">It is invalid, or belongs to another party.</exception>
     public static BackendUse UseOf(OcpiPartner partner, OcpiFields token, string? reference)
     {
-        OcpiParty[] own = [.. partner.Connection.PartiesAs(OcpiRole.Emsp)];
-        OcpiParty party = token.OptionalParty() ?? own.FirstOrDefault();
-        return own.Contains(party)
+        OcpiConnection connection = partner.Connection;
+        OcpiParty party = token.OptionalParty()
+            ?? (connection.HubParty is null ? null : RequestParties.OfContract(token.Json))
+            ?? connection.PartiesAs(OcpiRole.Emsp).FirstOrDefault();
+        return connection.ActsFor(party, OcpiRole.Emsp)
             ? new BackendUse(
                 partner.Name, party.ToString(), token.Id("uid"),
                 TokenJson.ReadTypeName(token), token.Id("contract_id"),
-                Reference: reference)
+                Reference: reference, Payer: connection.IsOutside ? party.Company : null)
             : throw token.Invalid("party_id", "must be one of the backend's eMSP parties");
     }
 
@@ -64,12 +67,26 @@ internal sealed class BackendTokens : IDisposable
         return partner.Connection.IsPaymentProvider
             && token.Type is CardType.Rfid or CardType.Other
             ? throw fields.Invalid("type", "must be AD_HOC_USER or APP_USER for a payment provider")
-            : token;
+            : token with { IsOutside = partner.Connection.IsOutside };
     }
+
+    /// <summary>Lists a partner's new parties for staff. Those behind a hub begin switched off.
+    /// </summary>
+    public Task NotePartiesAsync(string name, IEnumerable<OcpiParty> parties) =>
+        _context.Partners.Find(name)?.Connection
+            is { Outside: { } kind, State: not ConnectionState.Removing }
+            ? _outside.AddAsync(name, parties.Select(x => x.Company), kind == OutsideKind.Emsp)
+            : Task.CompletedTask;
 
     /// <summary>Stores tokens in one write, and lists those that need a person.</summary>
     public async Task<StoredToken[]> StoreAsync(IReadOnlyList<BackendToken> tokens)
     {
+        foreach (IGrouping<string, string> parties in tokens.Where(each => each.IsOutside)
+            .GroupBy(each => each.Connection, each => each.Party))
+        {
+            await NotePartiesAsync(parties.Key, parties.Distinct().Select(OcpiParty.Parse));
+        }
+
         StoredToken[] results = await Database.RunLongAsync(() => Cards.Put(tokens));
         OcpiProblem[] problems =
         [

@@ -1,6 +1,7 @@
 using Tomada.Charging;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
@@ -17,23 +18,33 @@ internal sealed class EmspModule : OcpiModule, IDisposable
     private readonly OcpiContext _context;
     private readonly EmspService _emsp;
     private readonly BackendTokens _tokens;
+    private readonly RoamingPartners _partners;
+    private readonly OutsideCards _outside;
 
     public EmspModule(
         OcpiContext context, FeedDirectory directory, CardService cards, EmspService emsp,
         SignedValueService signedValues, Func<HistoryView> readHistory,
         Func<Digest, CpoSession?> findOwn)
     {
-        (_context, _emsp) = (context, emsp);
-        context.PlanOf = connection => connection.IsPaymentProvider
+        (_context, _emsp, _outside) = (context, emsp, cards.Outside);
+        context.PlanOf = connection => !connection.IsOwnBackend
             ? emsp.Plans.Of(BackendUse.LabelOf(connection.Name))
             : null;
-        _tokens = new BackendTokens(context, cards.Backend);
+        _tokens = new BackendTokens(context, cards.Backend, emsp.Outside);
         _ = new TokenPulls(context, _tokens);
         Follower = new(context, directory, emsp, signedValues, readHistory, findOwn);
         Sender = new SessionSender(context, Follower);
         Commands = new BackendCommands(context);
-        new SessionCommands(context, directory, emsp).AddTo(Commands);
-        emsp.Backends.Ask = new TokenAuthorizer(context, cards.Backend).AskAsync;
+        new SessionCommands(context, directory, emsp, _tokens, cards.Cards).AddTo(Commands);
+        _partners = new RoamingPartners(context, emsp, _tokens);
+        TokenAuthorizer authorizer = new(context, _tokens);
+        emsp.Backends.Ask = authorizer.AskAsync;
+        cards.Outside.IsAccepted = IsAccepted;
+        cards.Outside.Discover = (id, evses, ct) =>
+            authorizer.DiscoverAsync(id, evses, IsAccepted, ct);
+
+        bool IsAccepted(string connection, string party) =>
+            emsp.Outside.Find(connection, OcpiParty.Parse(party).Company) is { IsOn: true };
     }
 
     public BackendCommands Commands { get; }
@@ -43,6 +54,9 @@ internal sealed class EmspModule : OcpiModule, IDisposable
     public SessionSender Sender { get; }
 
     public override Task RunAsync(CancellationToken ct) => Follower.RunAsync(ct);
+
+    public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
+        partner.Connection.IsOutside ? _partners.RunAsync(partner, ct) : Task.CompletedTask;
 
     public override string? WhyNotRemove(OcpiPartner partner)
     {
@@ -61,6 +75,7 @@ internal sealed class EmspModule : OcpiModule, IDisposable
 
     public override async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)
     {
+        await _partners.RemoveAsync(partner.Name, _ => true);
         await Database.RunLongAsync(() =>
         {
             _tokens.Cards.Erase(partner.Name);
@@ -76,6 +91,7 @@ internal sealed class EmspModule : OcpiModule, IDisposable
     public void Dispose()
     {
         _emsp.Backends.Ask = null;
+        _outside.Discover = null;
         _tokens.Dispose();
     }
 }

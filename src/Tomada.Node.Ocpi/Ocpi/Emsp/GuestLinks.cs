@@ -36,11 +36,12 @@ internal static class GuestLinks
             let connection = partner.Connection
             where connection.IsPaymentProvider && partner.IsRegistered
             where connection.Get(Template) != None && directory.IsSentTo(connection, id)
-            select Fill(connection.Get(Template), evse.Published)).FirstOrDefault();
+            select Fill(connection.Get(Template), evse.Published, directory)).FirstOrDefault();
     }
 
-    private static string Fill(string template, PutEvse evse) => Fill(
-        template, OutgoingIds.Of(evse.Evse), OutgoingIds.PrintedId(evse.Evse),
+    private static string Fill(string template, PutEvse evse, FeedDirectory directory) => Fill(
+        template, OutgoingIds.Of(evse.Evse),
+        (string)directory.CdrLocation(evse.Evse, null)["evse_id"]!,
         OutgoingIds.Of(evse.Location));
 
     private static string Fill(string template, string uid, string printedId, string location) =>

@@ -78,16 +78,19 @@ internal sealed record OwedCharge(
         };
     }
 
-    /// <summary>Turns a charge from progress into a guest's.</summary>
-    public OwedCharge ForGuest(PinnedPlan? plan, OwnSale sale)
+    /// <summary>Turns a charge from progress into that of a guest or an outside eMSP.</summary>
+    public OwedCharge ForGuest(DriverSession session, OwnSale sale)
     {
+        PinnedPlan? plan = session.Plan;
+        bool isReverseCharged = session.Backend?.IsReverseCharged == true;
         (ReportedPeriods periods, TariffContent tariff, RetailPrice price) = sale;
         Cdr cdr = Cdr with
         {
             Tariff = tariff.Hash(),
             Period = periods.Window,
             EnergyWh = periods.EnergyWh,
-            Total = price.Total,
+            Total = isReverseCharged ? price.Owed.Net : price.Total,
+            ReverseChargedTax = isReverseCharged ? price.Owed.Tax : null,
         };
         return this with
         {

@@ -5,6 +5,7 @@ using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
@@ -12,7 +13,8 @@ namespace Tomada.Node.Ocpi.Emsp;
 
 /// <summary>Passes a backend's start, stop and unlock commands to the EVSE's CPO.</summary>
 internal sealed class SessionCommands(
-    OcpiContext context, FeedDirectory directory, EmspService emsp)
+    OcpiContext context, FeedDirectory directory, EmspService emsp, BackendTokens tokens,
+    ICards cards)
 {
     private const string StoppedByBackend = "the driver's provider stopped it";
 
@@ -21,7 +23,7 @@ internal sealed class SessionCommands(
 
     public void AddTo(BackendCommands commands)
     {
-        commands.Handle("START_SESSION", (request, _) => Task.FromResult(Start(request)));
+        commands.Handle("START_SESSION", (request, _) => StartAsync(request));
         commands.Handle("STOP_SESSION", (request, _) => Task.FromResult(Stop(request)));
         commands.Handle("UNLOCK_CONNECTOR", (request, _) => Task.FromResult(Unlock(request)));
     }
@@ -42,12 +44,29 @@ internal sealed class SessionCommands(
     private static bool Has(Evse evse, string? connector) => connector is null
         || evse.Published.Connectors.Any(x => x.Number == OutgoingIds.FindConnector(connector));
 
-    private CommandReply Start(OcpiRequest request)
+    private async Task<CommandReply> StartAsync(OcpiRequest request)
+    {
+        OcpiFields body = request.Fields;
+        BackendUse use = BackendTokens.UseOf(
+            request.Partner, body.Object("token"), body.OptionalId("authorization_reference"));
+        if (!request.Reaches(use.Party))
+        {
+            return CommandReply.Rejected("The token belongs to another party.");
+        }
+
+        if (use.Payer is not null && cards.Find(use.Uid)?.Home == use.Payer)
+        {
+            return CommandReply.Rejected("The card belongs to a member. Start it in the network.");
+        }
+
+        await tokens.NotePartiesAsync(use.Connection, [OcpiParty.Parse(use.Party)]);
+        return Start(request, use);
+    }
+
+    private CommandReply Start(OcpiRequest request, BackendUse use)
     {
         OcpiFields body = request.Fields;
         string? connector = body.OptionalId("connector_id");
-        BackendUse use = BackendTokens.UseOf(
-            request.Partner, body.Object("token"), body.OptionalId("authorization_reference"));
         use = use with { Connector = OutgoingIds.FindConnector(connector) };
         Evse[] evses = Find(request, body.OptionalId("evse_uid"), connector);
         if (evses.Length == 0)
@@ -56,7 +75,7 @@ internal sealed class SessionCommands(
         }
 
         OcpiConnection connection = request.Partner.Connection;
-        LegSecret? leg = evses.Where(_ => !connection.IsPaymentProvider)
+        LegSecret? leg = evses.Where(_ => connection.IsOwnBackend)
             .Select(each => emsp.FindDueLeg(use.Driver, each.Published.Evse))
             .FirstOrDefault(due => due is not null);
         if (leg is null && evses.Length > 1)
@@ -64,7 +83,9 @@ internal sealed class SessionCommands(
             return CommandReply.Rejected("The location has several EVSEs. Name one in evse_uid.");
         }
 
-        if (!TryPin(context.PlanOf(connection), evses[0].Published, out PinnedPlan? plan))
+        // A partner's plan is pinned with the voucher, as for its cards.
+        RetailPlan? guests = connection.IsPaymentProvider ? context.PlanOf(connection) : null;
+        if (!TryPin(guests, evses[0].Published, out PinnedPlan? plan))
         {
             return CommandReply.Rejected("The operator has no guest price for this EVSE.");
         }
@@ -109,7 +130,8 @@ internal sealed class SessionCommands(
     {
         string id = request.Fields.Id("session_id");
         if (context.Database.Read(db => SessionTables.FindLeg(db, request.Partner.Name, id))
-            is not { } leg || emsp.Find(leg) is not { } session)
+            is not { } leg || emsp.Find(leg) is not { } session
+            || !request.Reaches(session.Backend?.Party ?? ""))
         {
             return new CommandReply("UNKNOWN_SESSION");
         }
@@ -129,7 +151,8 @@ internal sealed class SessionCommands(
 
         // The CPO checks that no other company's driver has charged there since.
         EvseId evse = found.Published.Evse;
-        if (!context.Database.Read(db => SessionTables.IsLatestAt(db, request.Partner.Name, evse)))
+        if (context.Database.Read(db => SessionTables.FindLatestAt(db, evse)) is not { } latest
+            || latest.Connection != request.Partner.Name || !request.Reaches(latest.Party))
         {
             return CommandReply.Rejected("The latest session at this EVSE is not this backend's.");
         }

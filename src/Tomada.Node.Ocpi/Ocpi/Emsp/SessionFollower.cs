@@ -182,7 +182,8 @@ internal sealed class SessionFollower(
 
         history = history with { State = state };
         SessionJson json = new(
-            directory, history.State, connection, session, now, context.PlanOf(connection)?.Hash());
+            directory, history.State, connection, session, now,
+            context.FindPlan(connection, OcpiParty.Parse(use.Party))?.Hash());
         List<OwedCharge> charges = OwedCharge.OnLedger(history, session);
         CpoSession? local = session.Owner == context.Ledger.Self && session.Authorization is { } id
             ? findOwn(id)
@@ -223,7 +224,7 @@ internal sealed class SessionFollower(
         bool isBilled)
     {
         OwedCharge? live = session.HasStarted ? OwedCharge.OfProgress(history, session) : null;
-        if (!connection.IsPaymentProvider || session.Voucher?.Voucher is not { } voucher)
+        if (connection.IsOwnBackend || session.Voucher?.Voucher is not { } voucher)
         {
             return live;
         }
@@ -231,8 +232,7 @@ internal sealed class SessionFollower(
         // Without the CPO's record the price is an estimate, which must not replace a CDR.
         return local is null && isBilled && !session.IsWaived
             ? null
-            : live?.ForGuest(
-                session.Plan, OwnSale.Of(session, local, emsp.Plans.TariffsOf(voucher)));
+            : live?.ForGuest(session, OwnSale.Of(session, local, emsp.Plans.TariffsOf(voucher)));
     }
 
     /// <summary>The ledger has no CDR of an own session, so a restore can lose one that was sent.

@@ -29,8 +29,9 @@ internal sealed class SessionJson(
 
     private OcpiParty Party => connection.PartyOf(session.Owner);
 
-    public static string IdOf(DriverSession session) =>
-        OutgoingIds.Of(session.Owner, $"session/{session.Leg}");
+    public static string IdOf(DriverSession session) => IdOf(session.Owner, session.Leg);
+
+    public static string IdOf(CompanyId cpo, LegId leg) => OutgoingIds.Of(cpo, $"session/{leg}");
 
     /// <summary>Returns a credit CDR, which has the data of the original.</summary>
     public JsonObject Credit(IssuedCdr original)

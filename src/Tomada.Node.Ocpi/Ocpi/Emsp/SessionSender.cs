@@ -103,12 +103,14 @@ internal sealed class SessionSender
         long after = request.ReadCursorNumber();
         int limit = Math.Min(query.Limit, EmspModuleLimits.PageSizeMax);
         string matching = $"FROM {table} WHERE connection = ?1 AND updated_at >= ?2 "
-            + $"AND updated_at < ?3 AND ?4 IN ('', cpo) AND {condition}";
+            + $"AND updated_at < ?3 AND {condition} AND "
+            + (request.Sender is null ? "?4 IN ('', cpo)" : "party = ?4");
         object[] values =
         [
             request.Partner.Name, query.From?.ToUnixTimeMilliseconds() ?? 0,
             query.To?.ToUnixTimeMilliseconds() ?? long.MaxValue,
-            request.Partner.Connection.MemberOf(request.To)?.Value ?? "",
+            (request.Sender?.Company ?? request.Partner.Connection.MemberOf(request.To))?.Value
+                ?? "",
         ];
         return _context.Database.Read(db =>
         {

@@ -52,6 +52,15 @@ internal static class SessionTables
         CREATE INDEX emsp_cdrs_leg ON emsp_cdrs (leg);
         CREATE INDEX emsp_cdrs_updated ON emsp_cdrs (connection, updated_at, cpo, is_credit);
         """,
+        """
+        -- The company ID of an eMSP outside the network.
+        ALTER TABLE emsp_sessions ADD COLUMN party TEXT;
+        ALTER TABLE emsp_cdrs ADD COLUMN party TEXT;
+        CREATE INDEX emsp_sessions_party ON emsp_sessions (party, connection, updated_at, cpo)
+            WHERE party IS NOT NULL AND body IS NOT NULL;
+        CREATE INDEX emsp_cdrs_party ON emsp_cdrs (party, connection, updated_at, cpo, is_credit)
+            WHERE party IS NOT NULL;
+        """,
     ]);
 
     public static JsonObject Parse(byte[] body) =>
@@ -69,12 +78,12 @@ internal static class SessionTables
         "SELECT leg FROM emsp_sessions WHERE id = ?1 AND connection = ?2",
         row => (LegId?)LegId.Parse(row.GetString(0)), id, connection).SingleOrDefault();
 
-    /// <summary>Returns whether no other backend's session has started at the EVSE since one of
-    /// this backend's.</summary>
-    public static bool IsLatestAt(SqliteConnection db, string connection, EvseId evse) => db.Select(
-        "SELECT connection FROM emsp_sessions WHERE evse = ?1 AND started_at IS NOT NULL "
+    /// <summary>Finds the token of the latest session that any backend started at an EVSE.
+    /// </summary>
+    public static BackendUse? FindLatestAt(SqliteConnection db, EvseId evse) => db.Select(
+        "SELECT use FROM emsp_sessions WHERE evse = ?1 AND started_at IS NOT NULL "
             + "ORDER BY started_at DESC LIMIT 1",
-        row => row.GetString(0), evse.ToString()).SingleOrDefault() == connection;
+        row => BackendUse.Codec.Decode(row.Blob(0)), evse.ToString()).SingleOrDefault();
 
     /// <summary>Returns a session's CDRs in the order in which they must be sent.</summary>
     public static List<IssuedCdr> CdrsOf(SqliteConnection db, LegId leg, bool onlyUnsent = false) =>
@@ -92,23 +101,25 @@ internal static class SessionTables
         EvseId evse = session.Describe()?.Evse ?? session.Evses[0];
         db.Execute(
             """
-            INSERT INTO emsp_sessions VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)
-            ON CONFLICT (leg) DO UPDATE SET (use, evse, started_at, body, updated_at, due) =
-                (?5, ?6, ?7, ?8, ?9, ?10)
+            INSERT INTO emsp_sessions VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
+            ON CONFLICT (leg) DO UPDATE SET (use, evse, started_at, body, updated_at, due, party) =
+                (?5, ?6, ?7, ?8, ?9, ?10, ?11)
             """,
             session.Leg.ToString(), row.Use.Connection, session.Owner.Value,
             SessionJson.IdOf(session), BackendUse.Codec.Encode(row.Use), evse.ToString(),
             CardTables.OrNull(session.Describe()?.StartedAt.UnixMs),
             CardTables.OrNull(row.Body is null ? null : Pack(row.Body)),
-            row.UpdatedAt.ToUnixTimeMilliseconds(), due.ToUnixTimeMilliseconds());
+            row.UpdatedAt.ToUnixTimeMilliseconds(), due.ToUnixTimeMilliseconds(),
+            CardTables.OrNull(row.Use.Payer?.Value));
     }
 
     public static void Add(
         SqliteConnection db, DriverSession session, IssuedCdr cdr, DateTimeOffset now) =>
         db.Execute(
-            "INSERT INTO emsp_cdrs VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, 0, ?7, ?8)",
+            "INSERT INTO emsp_cdrs VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, 0, ?7, ?8, ?9)",
             session.Leg.ToString(), session.Backend!.Connection, session.Owner.Value, cdr.Id,
-            cdr.Charge, cdr.IsCredit, now.ToUnixTimeMilliseconds(), Pack(cdr.Body));
+            cdr.Charge, cdr.IsCredit, now.ToUnixTimeMilliseconds(), Pack(cdr.Body),
+            CardTables.OrNull(session.Backend.Payer?.Value));
 
     public static void Postpone(SqliteConnection db, LegId leg, DateTimeOffset due) => db.Execute(
         "UPDATE emsp_sessions SET due = ?2 WHERE leg = ?1",

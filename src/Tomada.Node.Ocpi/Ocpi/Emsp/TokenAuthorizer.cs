@@ -10,7 +10,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Ocpi.Emsp;
 
 /// <summary>Asks a backend in real time whether one of its cards may charge.</summary>
-internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
+internal sealed class TokenAuthorizer(OcpiContext context, BackendTokens tokens)
 {
     public const string FailingProblem = "authorize-failed";
 
@@ -19,11 +19,42 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
     /// <summary>The requests in a row without a decision, for each connection.</summary>
     private readonly ConcurrentDictionary<string, int> _failures = [];
 
+    /// <summary>The responses about unknown cards, so that one tap needs only one request.
+    /// </summary>
+    private readonly ConcurrentDictionary<(long Token, EvseId Evse), (OcpiResponse Answer, long At)>
+        _discovered = [];
+
+    /// <inheritdoc cref="ICards.DiscoverAsync"/>
+    public async Task DiscoverAsync(
+        string cardId, IReadOnlyList<EvseId> evses, Func<string, string, bool> isAccepted,
+        CancellationToken ct)
+    {
+        foreach (var old in _discovered.Where(each => !IsFresh(each.Value.At)))
+        {
+            _discovered.TryRemove(old);
+        }
+
+        if (CardId.Normalize(cardId) is not { } id)
+        {
+            return;
+        }
+
+        await foreach (Task<BackendToken?> asked in Task.WhenEach(context.Partners.All
+            .Where(each => each.Connection.AuthorizesUnknown)
+            .Select(each => DiscoverAsync(each, id, evses, ct))))
+        {
+            if (await asked is { } found && isAccepted(found.Connection, found.Party))
+            {
+                return;
+            }
+        }
+    }
+
     /// <inheritdoc cref="AskBackend"/>
     public async Task<BackendVerdict> AskAsync(
         long token, IReadOnlyList<EvseId>? evses, Timestamp? startedAt, CancellationToken ct)
     {
-        if (cards.Find(token) is not { } stored
+        if (tokens.Cards.Find(token) is not { } stored
             || context.Partners.Find(stored.Connection) is not { } partner)
         {
             return new BackendVerdict(null);
@@ -31,7 +62,7 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
 
         // The card may have passed to another driver since the session.
         string? earlier = startedAt is { } start
-            ? cards.FindEarlierContract(token, context.Ledger.State().Clock.ToWall(start))
+            ? tokens.Cards.FindEarlierContract(token, context.Ledger.State().Clock.ToWall(start))
             : null;
         BackendUse listed =
             TokenJson.UseOf(stored with { ContractId = earlier ?? stored.ContractId });
@@ -50,7 +81,19 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
             return new BackendVerdict(listed);
         }
 
-        OcpiResponse response = await partner.SendAsync(CallOf(partner, listed, evses[0]), ct);
+        OcpiResponse response =
+            _discovered.TryRemove((token, evses[0]), out var known) && IsFresh(known.At)
+                ? known.Answer
+                : await partner.SendAsync(CallOf(partner, listed, evses[0]), ct);
+
+        // A card that was learned from a tap can have another contract or eMSP by now.
+        if (stored is { IsOutside: true, UpdatedAt: 0 }
+            && ReadToken(partner, response, stored.Uid) is { } present
+            && (present.Party == stored.Party || partner.Connection.IsGireve))
+        {
+            listed = TokenJson.UseOf(present);
+        }
+
         BackendVerdict? verdict = Read(response, listed, evses);
         await (verdict is null ? NoteFailureAsync(partner, response) : NoteDecisionAsync(partner));
         if (verdict is not null)
@@ -107,6 +150,50 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
         }
     }
 
+    private bool IsFresh(long at) =>
+        context.Clock.GetElapsedTime(at) < EmspModuleLimits.CommandTimeout;
+
+    private async Task<BackendToken?> DiscoverAsync(
+        OcpiPartner partner, string id, IReadOnlyList<EvseId> evses, CancellationToken ct)
+    {
+        string type = TokenJson.NameOf(CardId.Spell(id) == id ? CardType.Rfid : CardType.Other);
+        OcpiCall call = CallOf(partner, CardId.Spell(id), type, evses[0]);
+        OcpiResponse response = await partner.SendAsync(
+            call with { IsOpenRouted = partner.Connection.HubParty is not null }, ct);
+        if (ReadToken(partner, response, id) is not { } token
+            || Read(response, TokenJson.UseOf(token), evses) is not { Why: null }
+            || await tokens.StoreAsync([token]) is not [{ Number: { } number }])
+        {
+            return null;
+        }
+
+        _discovered[(number, evses[0])] = (response, context.Clock.GetTimestamp());
+        return token;
+    }
+
+    /// <summary>Reads the token in a response. No block of it would reach the node, so each tap
+    /// must ask again. Its time of 0 lets any listed version replace it.</summary>
+    private BackendToken? ReadToken(OcpiPartner partner, OcpiResponse response, string uid)
+    {
+        if (response.Object?["token"] is not JsonObject json)
+        {
+            return null;
+        }
+
+        try
+        {
+            BackendToken token = tokens.Read(partner, new OcpiFields(json));
+            return CardId.Normalize(token.Uid) == CardId.Normalize(uid)
+                && partner.Connection.ActsFor(OcpiParty.Parse(token.Party), OcpiRole.Emsp)
+                ? token with { Whitelist = TokenWhitelist.Never, IsValid = true, UpdatedAt = 0 }
+                : null;
+        }
+        catch (OcpiFieldException)
+        {
+            return null;
+        }
+    }
+
     private Task NoteFailureAsync(OcpiPartner partner, OcpiResponse response)
     {
         const int Most = EmspModuleLimits.AuthorizeFailuresMax;
@@ -134,10 +221,13 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
             : Task.CompletedTask;
     }
 
+    private OcpiCall CallOf(OcpiPartner partner, BackendUse use, EvseId id) =>
+        CallOf(partner, use.Uid, use.Type, id) with { To = OcpiParty.Parse(use.Party) };
+
     /// <summary>Some backends decide only for one EVSE. The CPO lists the card's own first.
     /// </summary>
-    private OcpiCall CallOf(OcpiPartner partner, BackendUse use, EvseId id) =>
-        new(HttpMethod.Post, ModuleIds.Tokens, OcpiSide.Sender, use.Uid, "authorize")
+    private OcpiCall CallOf(OcpiPartner partner, string uid, string type, EvseId id) =>
+        new(HttpMethod.Post, ModuleIds.Tokens, OcpiSide.Sender, uid, "authorize")
         {
             Body = context.Ledger.State().Evses.GetValueOrDefault(id) is { } evse
                 ? new JsonObject
@@ -148,9 +238,8 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
                 : null,
             BodyKind = ObjectKind.LocationReferences,
             DataKind = ObjectKind.AuthorizationInfo,
-            Query = [("type", use.Type)],
+            Query = [("type", type)],
             From = partner.Connection.PartyOf(id.Company),
-            To = OcpiParty.Parse(use.Party),
             Timeout = EmspModuleLimits.AuthorizeTimeout,
         };
 }

@@ -72,7 +72,8 @@ internal static class TokenJson
     public static BackendUse UseOf(BackendToken token) => new(
         token.Connection, token.Party, token.Uid,
         OcpiJson.TextOf(JsonNode.Parse(token.Rest ?? "{}"), "type") ?? NameOf(token.Type),
-        token.ContractId, BackendUse.Whitelisted);
+        token.ContractId, BackendUse.Whitelisted,
+        Payer: token.IsOutside ? OcpiParty.Parse(token.Party).Company : null);
 
     private static string? ReadRest(OcpiFields token)
     {

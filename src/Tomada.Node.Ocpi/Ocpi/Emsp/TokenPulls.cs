@@ -92,6 +92,9 @@ internal sealed class TokenPulls
         bool isDoubtful = missing.Count > (pass!.Stored == 0
             ? 0
             : Math.Max(EmspModuleLimits.MissingTokensMax, (pass.Stored + missing.Count) / 10));
+
+        // Such a partner is asked about a card that its list lacks.
+        isDoubtful &= !run.Partner.Connection.AuthorizesUnknown;
         await MissAsync(isDoubtful ? gone : [.. gone, .. missing]);
         if (!isDoubtful)
         {

@@ -48,7 +48,8 @@ internal sealed class FeedDirectory(OcpiContext context)
     public bool IsSentTo(OcpiConnection connection, LocationId location) =>
         !connection.LeavesOut(location.Company)
         && (location.Company != context.Ledger.Self
-            || context.Database.Read(db => SiteDetails.HashOf(db, location) == SiteDetails.Removed
+            || context.Database.Read(db =>
+                !OwnSiteDetails.IsFromBackend(OwnSiteDetails.Read(db, location))
                 && FeedRows.FindLocation(db, OutgoingIds.Of(location))?.IsFromBackend != true));
 
     /// <summary>Returns whether an EVSE is on the ledger, and a backend gets it.</summary>

@@ -23,6 +23,9 @@ internal sealed class FeedModule : OcpiModule
     private readonly TaskCompletionSource _networkFilled =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    private readonly TaskCompletionSource _ownFilled =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     public FeedModule(OcpiContext context, IPeerCalls calls, ReadStations stations, bool isPublic)
     {
         (_context, _calls, _isPublic) = (context, calls, isPublic);
@@ -53,9 +56,12 @@ internal sealed class FeedModule : OcpiModule
     /// <summary>Returns whether one of the company's backends publishes a tariff.</summary>
     public Func<TariffId, bool> IsBackendTariff { get; set; } = _ => false;
 
-    private Scope Needed => _context.Partners.All.Any(each => each.IsEmsp) ? Scope.Network
-        : _isPublic ? Scope.Own
-        : Scope.None;
+    /// <summary>A roaming partner must cost the other members nothing.</summary>
+    private Scope Needed => _context.Partners.All.FindAll(each => each.IsEmsp) switch
+    {
+        [] => _isPublic ? Scope.Own : Scope.None,
+        var emsps => emsps.All(each => each.Connection.IsOutside) ? Scope.Own : Scope.Network,
+    };
 
     public override async Task RunAsync(CancellationToken ct)
     {
@@ -75,8 +81,8 @@ internal sealed class FeedModule : OcpiModule
             await updater.StopAsync();
 
             // A backend that has unregistered may come back.
-            if (hadNetwork
-                && _context.Partners.All.All(each => each is { IsRegistered: true, IsEmsp: false }))
+            if (hadNetwork && _context.Partners.All.All(each =>
+                each is { IsRegistered: true, IsEmsp: false } or { Connection.IsOutside: true }))
             {
                 await _context.Database.WriteAsync(DeleteNetwork);
             }
@@ -117,7 +123,7 @@ internal sealed class FeedModule : OcpiModule
             .RunAsync(() => _networkFilled.TrySetResult(), ct),
         Scope.Own =>
             new FeedUpdater(_context, _calls, _pusher, _context.Ledger.Self, IsBackendTariff)
-                .RunAsync(() => { }, ct),
+                .RunAsync(() => _ownFilled.TrySetResult(), ct),
         _ => Task.CompletedTask,
     };
 
@@ -139,12 +145,15 @@ internal sealed class FeedModule : OcpiModule
             async (request, ct) =>
             {
                 // Many backends pull right after the handshake, while the feed is being filled.
-                await _networkFilled.Task.WaitAsync(2 * FeedLimits.StartWaitMax, _context.Clock, ct)
+                Task filled = request.Partner.Connection.IsOutside
+                    ? Task.WhenAny(_ownFilled.Task, _networkFilled.Task)
+                    : _networkFilled.Task;
+                await filled.WaitAsync(2 * FeedLimits.StartWaitMax, _context.Clock, ct)
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 OcpiConnection connection = request.Partner.Connection;
                 FeedView view = new(
                     connection, only: connection.MemberOf(request.To),
-                    plan: _context.PlanOf(connection));
+                    plan: _context.FindPlan(connection, request.From));
                 return _context.Database.Read(db => read(request, view, db));
             });
 }

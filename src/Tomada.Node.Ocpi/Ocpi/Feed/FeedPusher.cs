@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Sqlite;
@@ -27,6 +28,9 @@ internal sealed class FeedPusher
     private const string LocationKind = "location";
     private const string TariffKind = "tariff";
 
+    /// <summary>The key is the party and the tariff, with a space between them.</summary>
+    private const string PartyTariffKind = "party-tariff";
+
     // Each change adds at least a second, so a time that a restore has lost may be in the future.
     private const long LostAheadSeconds = 60;
 
@@ -37,6 +41,7 @@ internal sealed class FeedPusher
         _context = context;
         context.Outbox.Register(LocationKind, SendLocationAsync);
         context.Outbox.Register(TariffKind, SendTariffAsync);
+        context.Outbox.Register(PartyTariffKind, SendPartyTariffAsync);
     }
 
     /// <summary>Marks a changed location, unless it is private to the company's backends.</summary>
@@ -76,9 +81,11 @@ internal sealed class FeedPusher
         // The default adds nothing, so that an upgrade does not send everything again.
         string skipped = connection.Get(OcpiSettings.NoPush).Replace(
             OcpiSettings.NoPush.Default, "", StringComparison.Ordinal);
-        string prices = connection.IsPaymentProvider
+        string parties = string.Concat(
+            _context.PartyPlansOf(connection).Select(x => $"{x.Key}{x.Value?.Hash()}"));
+        string prices = !connection.IsOwnBackend
             ? FormattableString.Invariant(
-                $"{_context.PlanOf(connection)?.Hash()}{_context.RestoredAtMs}")
+                $"{_context.PlanOf(connection)?.Hash()}{_context.RestoredAtMs}{parties}")
             : "";
         string setup = Digest.Of(Encoding.UTF8.GetBytes(string.Join(
             ' ', connection.Tokens.Outgoing, connection.Version, connection.IsHub, connection.Party,
@@ -175,7 +182,39 @@ internal sealed class FeedPusher
             item.Partner, body is null ? HttpMethod.Delete : HttpMethod.Put,
             body is null ? ObjectKind.None : ObjectKind.Tariff, id.Company, [OutgoingIds.Of(id)],
             body, ct);
+        if (response.IsSuccess && _context.PartyPlansOf(connection) is { Count: > 0 } plans)
+        {
+            // The hub has passed this price to everyone, so the parties' own prices follow it.
+            await _context.Database.WriteAsync(db => plans.Keys.ToList().ForEach(party =>
+                _context.Outbox.Mark(
+                    db, connection.Name, PartyTariffKind, $"{party} {id}", OutboxPriority.Live)));
+        }
+
         return body is null && response.IsNotFound ? null : response;
+    }
+
+    private async Task<OcpiResponse?> SendPartyTariffAsync(OutboxItem item, CancellationToken ct)
+    {
+        OcpiConnection hub = item.Partner.Connection;
+        string[] key = item.Key.Split(' ');
+        (OcpiParty party, TariffId id) = (OcpiParty.Parse(key[0]), TariffId.Parse(key[1]));
+        RetailPlan? plan = _context.FindPlan(hub, party);
+        TariffRow? row = _context.Database.Read(db => FeedRows.FindTariff(db, id));
+        if (hub.Version < OcpiVersion.V221 || row is not { IsFromBackend: false }
+            || !Receives(item.Partner, ModuleIds.Tariffs)
+            || new FeedView(hub, plan: plan).Write(row) is not { } body)
+        {
+            return null;
+        }
+
+        body["last_updated"] = FeedJson.Time(row.Updated + 1);
+        body.With("target_operator_country_code", hub.IsGireve ? party.CountryCode : null)
+            .With("target_operator_party_id", hub.IsGireve ? party.PartyId : null);
+        OcpiCall call = new(
+            HttpMethod.Put, ModuleIds.Tariffs, OcpiSide.Receiver, hub.Party.CountryCode,
+            hub.Party.PartyId, OutgoingIds.Of(id));
+        return await item.Partner.SendAsync(
+            call with { Body = body, BodyKind = ObjectKind.Tariff, To = party }, ct);
     }
 
     private async Task<OcpiResponse?> SendLocationAsync(OutboxItem item, CancellationToken ct)

@@ -111,6 +111,7 @@ internal sealed class FeedView(
         ? OutgoingTariff.Write(
             connection, row.Id.Company, content, OutgoingIds.Of(row.Id),
             DateTimeOffset.FromUnixTimeSeconds(row.Updated))
+            .With("start_date_time", connection.IsGireve ? FeedJson.Time(row.Updated) : null)
         : null;
 
     public JsonObject Write(LocationRow row, IEnumerable<EvseRow> evses)
@@ -182,7 +183,7 @@ internal sealed class FeedView(
 
     private static string CursorOf(long number) => number.ToString(CultureInfo.InvariantCulture);
 
-    private TariffContent? ContentOf(TariffRow row) => connection.IsPaymentProvider
+    private TariffContent? ContentOf(TariffRow row) => !connection.IsOwnBackend
         ? GuestTariff.Of(plan, row.Id.Company, row.Content).Show()
         : row.Content;
 

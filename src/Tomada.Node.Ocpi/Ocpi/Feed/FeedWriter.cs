@@ -96,7 +96,7 @@ internal sealed class FeedWriter(
 
         // Before edition 3, a backend's EVSEs have the same placeholder key as imported ones.
         bool isFromBackend = id.Company == context.Ledger.Self
-            && (details.Count > 0 || evses.Any(each => each.IsAtBackend
+            && (OwnSiteDetails.IsFromBackend(details) || evses.Any(each => each.IsAtBackend
                 || (row?.IsFromBackend == true && each.StationKey == StationKeys.None)));
         string json = LocationJson.Write(state, location, details).ToJsonString();
         (long now, long version) = (Later(row?.Updated), (row?.Version ?? 0) + 1);

@@ -32,9 +32,13 @@ internal static class GuestPrices
         OcpiContext context, SqliteConnection db, OcpiConnection provider, TariffId id)
     {
         if (FeedRows.FindTariff(db, id) is { IsFromBackend: false } row
-            && WhyNot(context.PlanOf(provider), id, row.Content) is var (why, _))
+            && context.PartyPlansOf(provider).Values.Prepend(context.PlanOf(provider))
+                .Select(plan => WhyNot(plan, id, row.Content)).FirstOrDefault(x => x is not null)
+                is var (why, _))
         {
-            string text = $"{why} Until then, guests cannot start where that tariff applies.";
+            string text = provider.IsOutside
+                ? $"{why} Until then, the partner does not get that tariff."
+                : $"{why} Until then, guests cannot start where that tariff applies.";
             context.Problems.Raise(
                 db, new(provider.Name, Problem, id.ToString(), text) { IsAboutMoney = true });
             return;

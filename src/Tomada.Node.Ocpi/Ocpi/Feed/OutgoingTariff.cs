@@ -25,7 +25,12 @@ internal static class OutgoingTariff
         return Write(
             content, id, party.CountryCode, party.PartyId, updated,
             connection.Version >= OcpiVersion.V230)
-            .With("type", connection.IsPaymentProvider ? "AD_HOC_PAYMENT" : null);
+            .With("type", connection switch
+            {
+                { IsPaymentProvider: true } => "AD_HOC_PAYMENT",
+                { IsOutside: true, Version: >= OcpiVersion.V221 } => "REGULAR",
+                _ => null,
+            });
     }
 
     /// <summary>Writes a tariff in the form of OCPI 2.2.1.</summary>

@@ -27,6 +27,9 @@ internal sealed record OcpiCall(
     /// <summary>The receiver; by default the backend's first party with the module.</summary>
     public OcpiParty? To { get; init; }
 
+    /// <summary>Whether a hub must find the receiver, which OCPI calls open routing.</summary>
+    public bool IsOpenRouted { get; init; }
+
     public TimeSpan Timeout { get; init; } = OcpiLimits.RequestTimeout;
 }
 

@@ -4,7 +4,7 @@ namespace Tomada.Node.Ocpi.Protocol;
 internal static class OcpiLimits
 {
     /// <summary>Connections of one node.</summary>
-    public const int ConnectionsMax = 16;
+    public const int ConnectionsMax = 64;
 
     /// <summary>Parties, and extra origins, that the operator can allow for a connection.</summary>
     public const int PartiesMax = 32;

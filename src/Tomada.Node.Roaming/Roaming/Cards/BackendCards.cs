@@ -28,6 +28,10 @@ internal sealed record BackendToken(
     string Connection, string Party, CardType Type, string Uid, string ContractId,
     TokenWhitelist Whitelist, bool IsValid, long UpdatedAt, string Issuer, string? Rest)
 {
+    /// <summary>Whether its party is an eMSP outside the network. It then never becomes a card.
+    /// </summary>
+    public bool IsOutside { get; init; }
+
     public override string ToString() => $"a token of {Party}";
 }
 
@@ -48,7 +52,7 @@ internal sealed class BackendCards(
     private const string Select =
         """
         SELECT connection, party, type, uid, contract, whitelist, is_valid AND misses < ?1,
-          updated_at, ifnull(t.issuer, s.issuer), rest
+          updated_at, ifnull(t.issuer, s.issuer), rest, is_outside
         FROM tokens t CROSS JOIN token_sources s ON s.number = source
         """;
 
@@ -80,7 +84,13 @@ internal sealed class BackendCards(
             TokenWriter writer = new(db, own, wall.NowMs(), cardsMax, blocked);
             return writer.Put(tokens);
         });
-        own.Announce(blocked);
+
+        // An announcement also wakes the senders of the company's list.
+        if (blocked.Count > 0 || !tokens.All(each => each.IsOutside))
+        {
+            own.Announce(blocked);
+        }
+
         return results;
     }
 
@@ -125,7 +135,10 @@ internal sealed class BackendCards(
     private static BackendToken Read(SqliteDataReader row) => new(
         row.GetString(0), row.GetString(1), (CardType)row.GetInt32(2), row.GetString(3),
         row.GetString(4), (TokenWhitelist)row.GetInt32(5), row.GetBoolean(6), row.GetInt64(7),
-        row.GetString(8), row.TextOrNull(9));
+        row.GetString(8), row.TextOrNull(9))
+    {
+        IsOutside = row.GetBoolean(10),
+    };
 
     /// <summary>Returns the token's card if this blocks it.</summary>
     private List<long> AddMisses(SqliteConnection db, long number, int misses)

@@ -9,6 +9,9 @@ public static class CardLimits
     /// </summary>
     public const int CardsMax = 2_000_000;
 
+    /// <summary>Tokens of all eMSPs outside the network. Further ones are rejected.</summary>
+    public const int OutsideTokensMax = 20_000_000;
+
     /// <summary>Maximum length of a card's label, in characters. A longer one is rejected.
     /// </summary>
     public const int LabelMax = 64;

@@ -6,7 +6,7 @@ namespace Tomada.Node.Roaming.Cards;
 
 /// <summary>Finds cards for authorizations. A lookup never waits for a write.</summary>
 internal sealed class CardLookup(
-    CompanyId self, Database database, OwnCards own, CardAliases aliases,
+    CompanyId self, Database database, OwnCards own, OutsideCards outside, CardAliases aliases,
     Func<CompanyId, bool> isMember, TimeProvider wall) : ICards
 {
     public event Action<long> Blocked
@@ -15,15 +15,20 @@ internal sealed class CardLookup(
         remove => own.Blocked -= value;
     }
 
+    /// <summary>A card that a member lists is billed through the ledger, even if a hub has it too.
+    /// </summary>
     public ListedCard? Find(string cardId) => CardId.Normalize(cardId) is { } id
-        ? database.Read(db => Find(db, id)
-            ?? (CardId.OtherForm(id) is { } other ? Find(db, other) : null))
+        ? database.Read(db => FindEitherForm(db, id, Find) ?? FindEitherForm(db, id, outside.Find))
         : null;
+
+    public Task DiscoverAsync(string cardId, IReadOnlyList<EvseId> evses, CancellationToken ct) =>
+        outside.Discover?.Invoke(cardId, evses, ct) ?? Task.CompletedTask;
 
     public IEnumerable<string> IdsStartingWith(string prefix) => database.Read(db => db.Select(
         """
         SELECT id FROM cards WHERE id BETWEEN ?1 AND ?2 AND is_removed = 0
         UNION SELECT id FROM listed WHERE id BETWEEN ?1 AND ?2
+        UNION SELECT outside_id FROM tokens WHERE outside_id BETWEEN ?1 AND ?2
         """,
         row => row.GetString(0), prefix, prefix + '~'));
 
@@ -35,6 +40,13 @@ internal sealed class CardLookup(
         }
 
         (long number, long addedAt) = aliases.Open(owner, bytes);
+        if (number >= OutsideCards.FirstNumber)
+        {
+            return owner == self
+                ? database.Read(db => OutsideCards.Resolve(db, number, addedAt))
+                : null;
+        }
+
         return database.Read(db => db.Select(
             """
             SELECT driver, whitelist, expires_at, blocked_at,
@@ -65,6 +77,10 @@ internal sealed class CardLookup(
             row.NumberOrNull(7),
             row.TimeOrNull(8));
     }
+
+    private static ListedCard? FindEitherForm(
+        SqliteConnection db, string id, Func<SqliteConnection, string, ListedCard?> find) =>
+        find(db, id) ?? (CardId.OtherForm(id) is { } other ? find(db, other) : null);
 
     private static DateTimeOffset? Earliest(params DateTimeOffset?[] times) => times.Min();
 

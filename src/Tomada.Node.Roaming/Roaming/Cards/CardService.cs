@@ -47,8 +47,9 @@ internal sealed class CardService : IAsyncDisposable
         Backend = new BackendCards(_database, Own, wall, cardsMax);
         Sent = new SentLists(_database, _aliases, wall);
         Received = new ReceivedLists(self, _database, cardsMax, wall, log);
+        Outside = new OutsideCards(self, _aliases);
         Cards = new CardLookup(
-            self, _database, Own, _aliases, company => Others.Contains(company), wall);
+            self, _database, Own, Outside, _aliases, company => Others.Contains(company), wall);
         Accepted = new AcceptedCards(self, _database, _aliases, () => Others);
         calls.Handle(CardListCalls.Send, Received.ReceiveAsync);
         calls.Handle(CardListCalls.Withdraw, (emsp, _, ct) => Received.EraseAsync(emsp, ct));
@@ -64,6 +65,8 @@ internal sealed class CardService : IAsyncDisposable
     public OwnCards Own { get; }
 
     public BackendCards Backend { get; }
+
+    public OutsideCards Outside { get; }
 
     public SentLists Sent { get; }
 

@@ -143,9 +143,18 @@ internal static class CardTables
         END;
         """;
 
+    private const string OutsideTokens =
+        """
+        -- The token of an eMSP outside the network has no card. outside_id is the normalized ID by
+        -- which a reader finds it.
+        ALTER TABLE token_sources ADD COLUMN is_outside INTEGER NOT NULL DEFAULT 0;
+        ALTER TABLE tokens ADD COLUMN outside_id TEXT;
+        CREATE INDEX tokens_outside ON tokens (outside_id) WHERE outside_id IS NOT NULL;
+        """;
+
     /// <summary>It is a file of its own, so that a large import never delays a vote.</summary>
     public static DatabaseSpec Spec { get; } = Databases.Cards.WithSteps(
-        Cards, Tokens, EarlierTerms, EarlierContracts) with
+        Cards, Tokens, EarlierTerms, EarlierContracts, OutsideTokens) with
     {
         OnCreated = db => db.Execute(
             "INSERT INTO settings VALUES (?1, NULL, 0, 0)", RandomNumberGenerator.GetBytes(32)),

@@ -21,9 +21,10 @@ internal enum Whitelist
 /// <param name="IsListFresh">Whether the eMSP confirmed its list in the last 24 hours.</param>
 /// <param name="OfflineUntil">The wall time until which a fresh list allows it offline, or last
 /// did.</param>
+/// <param name="IsOutside">Whether it is the token of an eMSP outside the network.</param>
 internal sealed record ListedCard(
     CompanyId Home, string Alias, bool IsValid, Whitelist Whitelist, bool IsListFresh,
-    DateTimeOffset? OfflineUntil = null);
+    DateTimeOffset? OfflineUntil = null, bool IsOutside = false);
 
 /// <summary>One of the company's own cards, as seen by one CPO.</summary>
 /// <param name="Number">The card's number in this node. It is safe to log.</param>
@@ -39,7 +40,10 @@ internal sealed record ListedCard(
 /// CPO may still have relied on that.</param>
 internal sealed record OwnCard(
     long Number, string? Driver, Whitelist Whitelist, DateTimeOffset? InvalidFrom,
-    DateTimeOffset? LiableUntil, long? Token = null, DateTimeOffset? OfflineUntil = null);
+    DateTimeOffset? LiableUntil, long? Token = null, DateTimeOffset? OfflineUntil = null)
+{
+    public bool IsOutside => Number >= OutsideCards.FirstNumber;
+}
 
 /// <summary>The company's own cards and the lists of other eMSPs. Safe on any thread.</summary>
 internal interface ICards
@@ -53,12 +57,19 @@ internal interface ICards
     /// <summary>For a CPO: lists the normalized IDs that have a prefix.</summary>
     IEnumerable<string> IdsStartingWith(string prefix) => [];
 
-    /// <summary>For a CPO: finds up to two cards that a reader could have reported.</summary>
+    /// <summary>For a CPO: finds up to two cards that a reader could have reported. Those of
+    /// outside eMSPs count only if no member has one.</summary>
     ListedCard[] Match(string cardId, CardReader reader) =>
     [
         .. CardId.Candidates(cardId, reader, IdsStartingWith).Select(Find).OfType<ListedCard>()
-            .DistinctBy(each => (each.Home, each.Alias)).Take(2),
+            .DistinctBy(each => (each.Home, each.Alias))
+            .GroupBy(each => each.IsOutside).MinBy(each => each.Key)?.Take(2) ?? [],
     ];
+
+    /// <summary>For a CPO: asks outside eMSPs about an unknown card, and stores the token of one
+    /// that accepts it at the EVSEs.</summary>
+    Task DiscoverAsync(string cardId, IReadOnlyList<EvseId> evses, CancellationToken ct) =>
+        Task.CompletedTask;
 
     /// <summary>For an eMSP: finds its own card by the alias that a CPO was given.</summary>
     OwnCard? Resolve(CompanyId owner, string alias);

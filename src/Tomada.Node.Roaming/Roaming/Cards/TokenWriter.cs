@@ -15,17 +15,20 @@ internal sealed class TokenWriter(
     private readonly Dictionary<(string, string), (long Number, string Issuer)> _sources = [];
     private long _cards;
     private long _tokens;
+    private long _outsideTokens;
     private long _lastCard;
 
     public StoredToken[] Put(IReadOnlyList<BackendToken> tokens)
     {
         _cards = db.Number("SELECT card_count FROM settings");
-        _tokens = db.Number("SELECT ifnull(sum(token_count), 0) FROM token_sources");
+        (_tokens, _outsideTokens) = (CountTokens(isOutside: false), CountTokens(isOutside: true));
         _lastCard = db.Number("SELECT ifnull(max(number), 0) FROM cards");
 
         // Each token gets a change number in advance, which saves two statements for each card.
         long change = db.Number("SELECT last_change FROM settings");
-        db.Execute("UPDATE settings SET last_change = last_change + ?1", tokens.Count);
+        db.Execute(
+            "UPDATE settings SET last_change = last_change + ?1",
+            tokens.All(each => each.IsOutside) ? 0 : tokens.Count);
         StoredToken[] results = [.. tokens.Select((token, at) => Put(token, change + at + 1))];
         db.Execute("UPDATE settings SET card_count = ?1", _cards);
         foreach (var added in tokens.Where((_, at) => results[at].IsNew).CountBy(SourceOf))
@@ -41,17 +44,25 @@ internal sealed class TokenWriter(
     private static Whitelist WhitelistOf(BackendToken token) =>
         token.Whitelist == TokenWhitelist.Never ? Whitelist.Never : Whitelist.AllowedOffline;
 
+    private static string? IdOf(BackendToken token) =>
+        token.Type is CardType.Rfid or CardType.Other ? CardId.Normalize(token.Uid) : null;
+
+    private long CountTokens(bool isOutside) => db.Number(
+        "SELECT ifnull(sum(token_count), 0) FROM token_sources WHERE is_outside = ?1", isOutside);
+
     private StoredToken Put(BackendToken token, long change)
     {
-        (long source, string issuer) = SourceOf(token);
         Known? known = db.Select(
             """
-            SELECT number, updated_at, is_valid FROM tokens
+            SELECT number, updated_at, is_valid, misses FROM tokens
             WHERE uid = ?1 AND type = ?2 AND source = ?3
             """,
-            row => new Known(row.GetInt64(0), row.GetInt64(1), row.GetBoolean(2)),
-            token.Uid, (int)token.Type, source).SingleOrDefault();
-        if (known?.UpdatedAt > token.UpdatedAt)
+            row => new Known(row.GetInt64(0), row.GetInt64(1), row.GetBoolean(2), row.GetInt32(3)),
+            token.Uid, (int)token.Type, SourceOf(token).Number).SingleOrDefault();
+
+        // A partner can accept a card in real time after it has left the partner's list.
+        bool returns = token.IsOutside && known?.Misses >= CardLimits.TokenMissesMax;
+        if (known?.UpdatedAt > token.UpdatedAt && !returns)
         {
             db.Execute(
                 "UPDATE tokens SET misses = 0 WHERE number = ?1 AND misses BETWEEN 1 AND ?2 - 1",
@@ -59,9 +70,28 @@ internal sealed class TokenWriter(
             return new StoredToken(known.Number, IsNew: false);
         }
 
-        string? id = token.Type is CardType.Rfid or CardType.Other
-            ? CardId.Normalize(token.Uid)
-            : null;
+        return token.IsOutside ? PutOutside(token, known) : PutOwn(token, known, change);
+    }
+
+    private StoredToken PutOutside(BackendToken token, Known? known)
+    {
+        if (known is null && _outsideTokens >= CardLimits.OutsideTokensMax)
+        {
+            return default;
+        }
+
+        if (known is { IsValid: true } && !token.IsValid)
+        {
+            blocked.Add(OutsideCards.FirstNumber + known.Number);
+        }
+
+        _outsideTokens += known is null ? 1 : 0;
+        return new StoredToken(Write(token, known, card: null), known is null);
+    }
+
+    private StoredToken PutOwn(BackendToken token, Known? known, long change)
+    {
+        string? id = IdOf(token);
         Card? card = id is null ? null : FindCard(id, token.Connection);
 
         // A blocked token needs no card, unless it has one already.
@@ -75,7 +105,8 @@ internal sealed class TokenWriter(
         bool takesCard = card is { IsFree: true } && !isHolder
             && (token.IsValid || card.Token is null);
         long? cardNumber = isHolder || takesCard ? card!.Number : null;
-        long number = Write(token, known, source, issuer, addsCard ? ++_lastCard : cardNumber);
+        long number = Write(token, known, addsCard ? ++_lastCard : cardNumber);
+        _tokens += known is null ? 1 : 0;
         if (addsCard)
         {
             _cards++;
@@ -98,8 +129,9 @@ internal sealed class TokenWriter(
     }
 
     /// <summary>Writes the token's row if it differs, and returns its number.</summary>
-    private long Write(BackendToken token, Known? known, long source, string issuer, long? card)
+    private long Write(BackendToken token, Known? known, long? card)
     {
+        (long source, string issuer) = SourceOf(token);
         const string Columns = "uid, contract, whitelist, is_valid, updated_at, issuer, rest";
         const string Values = "?1, ?2, ?3, ?4, ?5, ?6, ?7";
         object[] values =
@@ -119,13 +151,15 @@ internal sealed class TokenWriter(
             return known.Number;
         }
 
-        _tokens++;
         db.Execute(
             $"""
-            INSERT INTO tokens ({Columns}, card, source, type, misses)
-            VALUES ({Values}, ?8, ?9, ?10, 0)
+            INSERT INTO tokens ({Columns}, card, source, type, misses, outside_id)
+            VALUES ({Values}, ?8, ?9, ?10, 0, ?11)
             """,
-            [.. values, source, (int)token.Type]);
+            [
+                .. values, source, (int)token.Type,
+                CardTables.OrNull(token.IsOutside ? IdOf(token) : null),
+            ]);
         return db.Number("SELECT last_insert_rowid()");
     }
 
@@ -171,8 +205,8 @@ internal sealed class TokenWriter(
         if (!_sources.TryGetValue((token.Connection, token.Party), out var source))
         {
             db.Execute(
-                "INSERT INTO token_sources VALUES (NULL, ?1, ?2, ?3, 0) ON CONFLICT DO NOTHING",
-                token.Connection, token.Party, token.Issuer);
+                "INSERT INTO token_sources VALUES (NULL, ?1, ?2, ?3, 0, ?4) ON CONFLICT DO NOTHING",
+                token.Connection, token.Party, token.Issuer, token.IsOutside);
             source = _sources[(token.Connection, token.Party)] = db.Select(
                 "SELECT number, issuer FROM token_sources WHERE connection = ?1 AND party = ?2",
                 row => (row.GetInt64(0), row.GetString(1)), token.Connection, token.Party)[0];
@@ -181,7 +215,7 @@ internal sealed class TokenWriter(
         return source;
     }
 
-    private sealed record Known(long Number, long UpdatedAt, bool IsValid);
+    private sealed record Known(long Number, long UpdatedAt, bool IsValid, int Misses);
 
     private sealed record Card(long Number, long? Token, bool IsFree);
 }

@@ -46,7 +46,7 @@ internal sealed class CardAuthorizer(
     /// <summary>Creates the authorization of a session that has started, without asking or storing.
     /// </summary>
     public Grant? CreateOffline(string cardId, EvseId evse, Timestamp startedAt) =>
-        cards.Find(cardId) is { } card
+        cards.Find(cardId) is { } card && (!card.IsOutside || TakesOutside(evse))
             ? CreateGrant(ledger.State(), card, [evse], startedAt)
             : null;
 
@@ -86,7 +86,7 @@ internal sealed class CardAuthorizer(
                 "unknown", ReplyCode.Invalid, $"body.reader: use {CardReaders.Allowed}");
         }
 
-        ListedCard[] found = cards.Match(request.Card, reader);
+        ListedCard[] found = await MatchAsync(request, reader, evses, ct);
         if (found is not [var card])
         {
             CountUnknown(station);
@@ -116,6 +116,30 @@ internal sealed class CardAuthorizer(
 
         return await AskAsync(card, grant, request.StartedAt, request.AdHoc, ct);
     }
+
+    /// <summary>Only a card that nobody has listed waits for the outside eMSPs.</summary>
+    private async Task<ListedCard[]> MatchAsync(
+        AuthorizeRequest request, CardReader reader, IReadOnlyList<EvseId> evses,
+        CancellationToken ct)
+    {
+        ListedCard[] found = cards.Match(request.Card, reader);
+        if (!evses.All(TakesOutside))
+        {
+            return Array.FindAll(found, each => !each.IsOutside);
+        }
+
+        if (found.Length > 0 || evses.Count == 0)
+        {
+            return found;
+        }
+
+        await cards.DiscoverAsync(request.Card, evses, ct);
+        return cards.Match(request.Card, reader);
+    }
+
+    /// <summary>A backend has its own roaming partners, and bills them itself.</summary>
+    private bool TakesOutside(EvseId evse) =>
+        ledger.State().Evses.GetValueOrDefault(evse) is not { Published.IsAtBackend: true };
 
     private async Task<CardVerdict> AskAsync(
         ListedCard card, Grant grant, Timestamp? startedAt, bool? isAdHoc, CancellationToken ct)

@@ -16,10 +16,13 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="Reference">The backend's authorization_reference.</param>
 /// <param name="Connector">The connector's number, if the backend named one.</param>
 /// <param name="Booking">The ID of the OCPI booking, for a reservation that has one.</param>
+/// <param name="Payer">Present if the token belongs to an eMSP outside the network, which gets an
+/// invoice for the session.</param>
+/// <param name="IsReverseCharged">Whether that eMSP accounts for the tax.</param>
 internal sealed record BackendUse(
     string Connection, string Party, string Uid, string Type, string ContractId,
     string Method = BackendUse.Command, string? Reference = null, int? Connector = null,
-    string? Booking = null)
+    string? Booking = null, CompanyId? Payer = null, bool? IsReverseCharged = null)
 {
     public const string Command = "COMMAND";
     public const string AuthRequest = "AUTH_REQUEST";
@@ -34,7 +37,9 @@ internal sealed record BackendUse(
         .Field(6, "method", x => x.Method, RoamingCalls.Text)
         .Optional(7, "reference", x => x.Reference, RoamingCalls.Text)
         .OptionalValue(8, "connector", x => x.Connector, Codecs.Int(1, DeviceLimits.ConnectorMax))
-        .Optional(9, "booking", x => x.Booking, RoamingCalls.Text);
+        .Optional(9, "booking", x => x.Booking, RoamingCalls.Text)
+        .OptionalValue(10, "payer", x => x.Payer, CompanyId.Codec)
+        .OptionalValue(11, "isReverseCharged", x => x.IsReverseCharged, Codecs.Bool);
 
     /// <summary>Identifies the driver by the contract, which their cards and their app share.
     /// Never show it, because a contract's ID can be a card's ID.</summary>
@@ -42,10 +47,14 @@ internal sealed record BackendUse(
         Encoding.UTF8.GetBytes($"{Connection}/{Party}/{ContractId}".ToUpperInvariant()));
 
     /// <summary>What staff see in place of a driver.</summary>
-    public string Label => LabelOf(Connection);
+    public string Label => Payer is { } payer ? LabelOf(Connection, payer) : LabelOf(Connection);
 
     /// <summary>Returns a connection's label. A payment provider holds its plan under it.</summary>
     public static string LabelOf(string connection) => "ocpi:" + connection;
+
+    /// <summary>Returns the label of an outside eMSP. It holds its own plan under it.</summary>
+    public static string LabelOf(string connection, CompanyId party) =>
+        $"{LabelOf(connection)}/{party}";
 
     /// <summary>Adds the values of the reservation that this token opens.</summary>
     public BackendUse Opening(BackendUse? reserved) =>

@@ -45,6 +45,8 @@ internal sealed class BillRows(SqliteConnection connection)
 
     private const string SelectMarks = "SELECT number, leg, since_ms, tries FROM bill_marks";
 
+    public OutsideLineRows Outside => new(connection);
+
     /// <summary>Marks a leg. A change that is not booked yet keeps its time.</summary>
     /// <param name="leg">The leg.</param>
     /// <param name="now">The ledger's time.</param>

@@ -102,6 +102,9 @@ internal sealed record DriverSession(
 
     public Digest? Authorization => Voucher?.Voucher.Id;
 
+    /// <summary>The card's number, if staff can find it among the company's cards.</summary>
+    public long? OwnCard => Backend?.Payer is null ? Card?.Number : null;
+
     /// <summary>Whether the node knows it only from a CDR under a standing voucher.</summary>
     public bool IsOnlyStanding => Voucher?.Voucher.Standing is not null;
 

@@ -52,6 +52,7 @@ internal sealed partial class EmspService : IAsyncDisposable
         Tariffs = new TariffHistory(ledger, _store, Standing.Follow);
         Plans = new RetailPlans(ledger, _store, FindLeg);
         Bills = new BillStore(ledger, _store);
+        Outside = new OutsideParties(ledger, _store);
         _dueLegs = new DueLegs(ledger, FindLeg);
         _issuer = new(
             ledger, cards, sign, _dueLegs, Spending, Plans, areCardsHeld, unbilledPerCpoMax);
@@ -85,6 +86,8 @@ internal sealed partial class EmspService : IAsyncDisposable
     public RetailPlans Plans { get; }
 
     public BillStore Bills { get; }
+
+    public OutsideParties Outside { get; }
 
     public SpendingGuard Spending { get; }
 

@@ -32,7 +32,8 @@ internal sealed class EmspStore : IDisposable
     public static DatabaseSpec Spec { get; } =
         Databases.Drivers.WithSteps(
             SessionRows.Schema, SessionRows.BackendChanges, TermsRows.Schema, PlanRows.Schema,
-            BillRows.Schema, SessionRows.Days, SessionRows.AdHoc);
+            BillRows.Schema, SessionRows.Days, SessionRows.AdHoc,
+            OutsidePartyRows.Schema + OutsideLineRows.Schema);
 
     /// <inheritdoc cref="WriteQueue.Closed"/>
     public Task Closed => _writes.Closed;

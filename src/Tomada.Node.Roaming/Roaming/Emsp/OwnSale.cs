@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -10,6 +11,9 @@ namespace Tomada.Node.Roaming.Emsp;
 /// </summary>
 internal sealed record OwnSale(ReportedPeriods Periods, TariffContent Tariff, RetailPrice Price)
 {
+    /// <summary>What is owed at each tax rate.</summary>
+    public required ImmutableArray<TaxPart> Parts { get; init; }
+
     /// <summary>Prices a session from the CPO's record, which shows parking and the decisions of
     /// staff. Without that record, it estimates the price from the last progress.</summary>
     /// <param name="session">The session. It must have started if there is no record.</param>
@@ -33,10 +37,11 @@ internal sealed record OwnSale(ReportedPeriods Periods, TariffContent Tariff, Re
         bool isWaived = local is null ? session.IsWaived : local.State == CpoState.WrittenOff;
         PriceRule? rule = session.Plan?.RuleAt(local?.Report.Evse ?? last!.Evse, list.Currency);
         RetailTariff retail = new(rule, tariff);
-        return new(periods, tariff, RetailPrice.Of(
+        (RetailPrice price, ImmutableArray<TaxPart> parts) = RetailPrice.Split(
             rule, retail.Split(voucher.TimeZone, periods, list), session.Plan?.Maximum,
             isWaived ? Money.Zero(list.Currency) : null,
-            local?.Most is { } asked ? (retail.Split(voucher.TimeZone, periods), asked) : null));
+            local?.Most is { } asked ? (retail.Split(voucher.TimeZone, periods), asked) : null);
+        return new(periods, tariff, price) { Parts = parts };
 
         Money TotalOf(TariffContent each) => ReportPricing.Price(each, voucher.TimeZone, periods);
     }

@@ -203,18 +203,23 @@ internal sealed class PaymentRequests(
             IsEnded: true, null, null);
         DriverSession session = new(
             voucher.Leg, [request.Offer.Evse], (int)Math.Clamp(powerW, 1, LedgerLimits.PowerWMax),
-            now, signed, waiting.Card, final, Cdr: known?.Cdr, Backend: waiting.Backend,
-            AcceptedRequest: waiting.Id)
+            now, signed, waiting.Card, final, Cdr: known?.Cdr,
+            Backend: OutsideParties.PinTax(ledger, waiting.Backend), AcceptedRequest: waiting.Id)
         {
             Driver = waiting.Driver,
-            Plan = known is { IsAuthorizedHere: true } || waiting.Backend is not null
+            Plan = known is { IsAuthorizedHere: true } || waiting.Backend is { Payer: null }
                 ? known?.Plan
-                : rows.Plans.Find(waiting.Driver, waiting.Card?.Number, start)
+                : FindPlan(rows.Plans, waiting, start)
                     ?.Pin(ledger.State(), [(request.Offer.Evse, request.Amount.Currency)]),
         };
         rows.Put(plans.Reprice(rows, session), now);
         return signed;
     }
+
+    private static RetailPlan? FindPlan(PlanRows rows, WaitingRequest waiting, Timestamp start) =>
+        waiting.Backend is { Payer: { } payer } use
+            ? rows.FindOutside(use.Connection, payer, start)
+            : rows.Find(waiting.Driver, waiting.Card?.Number, start);
 
     private sealed record Entry(
         CompanyId Owner, WaitingRequest Waiting, long HeardAt, AuthorizeResult? Decision = null);

@@ -46,6 +46,15 @@ internal sealed class PlanRows(SqliteConnection connection)
             : null;
     }
 
+    /// <summary>Finds the plan of an outside eMSP, or else that of its connection.</summary>
+    public RetailPlan? FindOutside(string name, CompanyId party, Timestamp? at = null) =>
+        Find(BackendUse.LabelOf(name, party), at: at) ?? Find(BackendUse.LabelOf(name), at: at);
+
+    /// <summary>Lists the parties of a connection that have or had a plan of their own.</summary>
+    public List<CompanyId> ListOutside(string name) => connection.Select(
+        $"SELECT DISTINCT subject FROM {Table} WHERE subject > ?1 || '/' AND subject < ?1 || '0'",
+        row => CompanyId.Parse(row.GetString(0).Split('/')[^1]), Driver + BackendUse.LabelOf(name));
+
     /// <summary>Returns the name of the plan that was assigned to a holder, or null.</summary>
     public string? FindName(string holder, Timestamp? at = null) =>
         Read(holder, at) is { } name ? Encoding.UTF8.GetString(name) : null;

@@ -59,6 +59,8 @@ internal sealed class SessionRows(
 
     public BillRows Bills => new(connection);
 
+    public OutsidePartyRows Parties => new(connection);
+
     public DriverSession? Find(LegId leg) =>
         connection.Select(Select + " WHERE leg = ?1", Read, leg.ToString()).SingleOrDefault();
 

@@ -80,7 +80,8 @@ internal sealed class VoucherIssuer(
             return Rejected(CardsHeld) with { IsTemporary = true };
         }
 
-        if (cards.Resolve(owner, call.Alias) is not { } card)
+        if (cards.Resolve(owner, call.Alias) is not { } card
+            || (card.IsOutside && backend is null or { Use: null, Why: null }))
         {
             return Rejected("the card is unknown to its provider");
         }
@@ -112,6 +113,13 @@ internal sealed class VoucherIssuer(
     /// <param name="unused">An earlier authorization with this id, which no longer fits.</param>
     public AuthorizeResult Issue(
         SessionRows rows, VoucherRequest request, DriverSession? unused = null)
+    {
+        (request, string? denied) = OutsideParties.Admit(rows, request);
+        return denied is null ? IssueAdmitted(rows, request, unused) : Rejected(denied);
+    }
+
+    private AuthorizeResult IssueAdmitted(
+        SessionRows rows, VoucherRequest request, DriverSession? unused)
     {
         LedgerState state = ledger.State();
         Timestamp now = ledger.Now();
@@ -242,10 +250,11 @@ internal sealed class VoucherIssuer(
         LedgerState state = ledger.State();
         PinnedPlan? plan = (request, unused) switch
         {
+            ({ Backend: { Payer: { } payer } use }, _) =>
+                Pin(rows.Plans.FindOutside(use.Connection, payer, request.StartedAt)),
             ({ Quote: not null } or { Backend: not null }, _) => request.Plan,
             (_, { IsAuthorizedHere: true }) => unused.Plan,
-            _ => rows.Plans.Find(request.Driver, request.Card?.Number, request.StartedAt)
-                ?.Pin(state, request.Evses.Select(each => (each, tariffs[0].Currency))),
+            _ => Pin(rows.Plans.Find(request.Driver, request.Card?.Number, request.StartedAt)),
         };
         if (plan is null)
         {
@@ -264,6 +273,9 @@ internal sealed class VoucherIssuer(
         // bill any of the tariffs, so one above the limit is enough.
         string? stop = request.Stop ?? (allowed.Length < tariffs.Length ? TooExpensive : null);
         return (request with { Plan = plan, Stop = stop }, tariffs);
+
+        PinnedPlan? Pin(RetailPlan? found) =>
+            found?.Pin(state, request.Evses.Select(each => (each, tariffs[0].Currency)));
     }
 
     private AuthorizeResult Sign(
@@ -303,7 +315,7 @@ internal sealed class VoucherIssuer(
             Request = request.Request,
             Quote = request.Quote,
             Plan = request.Plan,
-            Backend = request.Backend,
+            Backend = OutsideParties.PinTax(ledger, request.Backend),
             Stop = request.Stop,
             Cdr = earlier?.Standing is null ? null : rows.Find(voucher.Leg)!.Cdr,
         };
@@ -333,7 +345,8 @@ internal sealed class VoucherIssuer(
         }
 
         bool isOffline = IsOffline(state, start, now);
-        if (!IsWhitelisted(card, start) && owner != Self && (isOffline || isInvalid))
+        bool isOwn = owner == Self && !card.IsOutside;
+        if (!IsWhitelisted(card, start) && !isOwn && (isOffline || isInvalid))
         {
             return isInvalid ? CardInvalid : "the card may not start a session offline";
         }

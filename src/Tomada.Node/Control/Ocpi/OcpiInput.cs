@@ -48,6 +48,7 @@ internal static class OcpiInput
                     "Um provedor de pagamento é um eMSP. Adicione-o sem modo hub nem papel CPO.");
         }
 
+        connection = request.Partner is null ? connection : AsPartner(connection, request, self);
         return Change(
             connection, new(request.Parties, request.Origins, request.Settings, request.Version));
     }
@@ -155,6 +156,33 @@ internal static class OcpiInput
                 "A URL pública é inválida. Use até 128 caracteres, sem usuário nem parâmetros, "
                 + "como https://aratu.example/ocpi.");
 
+    private static OcpiConnection AsPartner(
+        OcpiConnection connection, AddOcpiRequest request, CompanyId self)
+    {
+        if (connection is not { IsHub: false, IsOwnBackend: true, OnlyRole: not OcpiRole.Cpo })
+        {
+            throw ControlProblem.BadRequest(
+                "A roaming partner can only buy from you. Add it without --hub, "
+                + "--payment-provider and the role CPO.",
+                "Um parceiro de roaming só pode comprar de você. Adicione-o sem modo hub nem papel "
+                + "CPO, e não como provedor de pagamento.");
+        }
+
+        return connection with
+        {
+            Party = request.NetworkParty is null ? OcpiParty.Of(self) : connection.Party,
+            GuestsOf = self,
+            OnlyRole = OcpiRole.Emsp,
+            Outside = request.Partner!.ToUpperInvariant() switch
+            {
+                "EMSP" => OutsideKind.Emsp,
+                "HUB" => OutsideKind.Hub,
+                _ => throw ControlProblem.Invalid(
+                    "partner", request.Partner, "EMSP or HUB", "EMSP ou HUB"),
+            },
+        };
+    }
+
     private static OcpiConnection Set(OcpiConnection connection, OcpiSettingValue? value)
     {
         string names = string.Join(", ", OcpiSettings.All.Select(each => each.Name));
@@ -172,6 +200,20 @@ internal static class OcpiInput
     {
         RequireCount("parties", texts.Length, 1);
         ImmutableArray<OcpiParty> parties = [.. texts.Select(Party).Distinct()];
+        if (connection.Outside == OutsideKind.Hub && parties.Length > 1)
+        {
+            throw ControlProblem.BadRequest(
+                "Name only the hub's own party. The node learns the parties behind it.",
+                "Informe apenas o identificador do hub. O nó descobre as empresas ligadas a ele.");
+        }
+
+        if (connection.IsOutside && parties.Any(each => each.Company == connection.GuestsOf))
+        {
+            throw ControlProblem.BadRequest(
+                "That party is your own company. Name the partner's party.",
+                "Esse identificador é o da sua empresa. Informe o do parceiro.");
+        }
+
         return parties.Contains(connection.Party)
             ? throw ControlProblem.BadRequest(
                 $"{connection.Party} cannot be both the backend's party and the network's. Choose "

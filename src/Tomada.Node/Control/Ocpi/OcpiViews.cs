@@ -85,8 +85,16 @@ internal static class OcpiViews
             bridge.Context.Outbox.Count(partner.Name), bridge.Context.Problems.Count(partner.Name),
             bridge.Module<SitesModule>().Evses.CountEvses(partner.Name),
             bridge.Context.Database.Read(db => ReceivedObjects.CountIgnored(db, partner.Name)),
-            connection.IsPaymentProvider);
+            connection.IsPaymentProvider, connection.Outside is { } kind ? Upper(kind) : null,
+            WarnOfOtherCompany(connection, OcpiParty.Of(bridge.Context.Ledger.Self)));
     }
+
+    private static string? WarnOfOtherCompany(OcpiConnection connection, OcpiParty self) =>
+        connection.IsOwnBackend && connection.AllowedParties.Remove(self) is [var other, ..]
+            ? $"{other} is not your company's ID, so make sure that this backend is your own. A "
+                + "CPO's sites are published as yours, and you pay for an eMSP's cards at every "
+                + "member. To sell to another company, add it with --partner instead."
+            : null;
 
     /// <summary>Returns the objects of the company's backends; null while OCPI is off.</summary>
     public static BackendEvses? SitesOf(OcpiService? ocpi) =>

@@ -9,7 +9,8 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Ocpi;
 
-/// <summary>Checks the retail plans of payment providers, and passes their changes on.</summary>
+/// <summary>Checks the plans of payment providers and roaming partners, and passes on changes.
+/// </summary>
 internal static class ProviderPlans
 {
     public static bool IsProvider(OcpiService ocpi, string? holder) =>
@@ -20,7 +21,7 @@ internal static class ProviderPlans
     public static ControlProblemException? Reject(
         OcpiService ocpi, RetailPlan? plan, IEnumerable<string?> holders)
     {
-        if (!holders.Any(each => IsProvider(ocpi, each)))
+        if (!holders.Any(each => IsProvider(ocpi, each?.Split('/')[0])))
         {
             return null;
         }
@@ -50,5 +51,5 @@ internal static class ProviderPlans
 
     private static IEnumerable<OcpiPartner> ListProviders(OcpiService ocpi) =>
         (ocpi.Bridge?.Context.Partners.All ?? []).Where(each =>
-            each.Connection is { IsPaymentProvider: true, State: not ConnectionState.Removing });
+            each.Connection is { IsOwnBackend: false, State: not ConnectionState.Removing });
 }

@@ -47,8 +47,27 @@ internal static class FinanceFeature
         .AddRoutes<StatementEndpoints>(StatementEndpoints.Map)
         .AddRoutes<StatementFileEndpoint>(StatementFileEndpoint.Map)
         .AddRoutes<StatementFileEndpoint>(ReconciliationEndpoint.Map)
-        .AddStarted(StartInvoiceWatch)
         .AddRoutes<InvoiceEndpoints>(InvoiceEndpoints.Map);
+
+    /// <summary>Registers the part that needs the company's own bills, and so starts later.
+    /// </summary>
+    public static IServiceCollection RegisterOutside(IServiceCollection services) => services
+        .AddStarted(StartOutside)
+        .AddRoutes<OutsideEndpoints>(OutsideEndpoints.Map)
+        .AddStarted(StartInvoiceWatch);
+
+    private static OutsideAccounts StartOutside(IServiceProvider node)
+    {
+        OutsideAccounts accounts = ActivatorUtilities.CreateInstance<OutsideAccounts>(node);
+        BankService bank = node.GetRequiredService<BankService>();
+        bank.ConfirmOutside = paid => accounts.SettleAsync($"{paid}", null, CancellationToken.None);
+        bank.ListOutside = accounts.ListPaymentsAsync;
+        TimeSpan period = HealthLimits.InvoicesPeriod;
+        node.GetRequiredService<Supervisor>()
+            .Add(Worker.Every("partner debts", period, accounts.RefreshAsync, new(period, period)));
+        node.GetRequiredService<HealthSources>().Add(accounts.CheckHealth);
+        return accounts;
+    }
 
     private static InvoiceWatch StartInvoiceWatch(IServiceProvider node)
     {

@@ -16,6 +16,9 @@ public sealed record OwnPayment(
 
     public CompanyId Partner => IsIncoming ? Payment.From : Payment.To;
 
+    /// <summary>Whether an eMSP outside the network pays it.</summary>
+    public bool IsOutside { get; init; }
+
     /// <summary>The partner's name on the ledger.</summary>
     public string? PartnerName { get; init; }
 

@@ -122,7 +122,7 @@ public static class PaymentMatching
             return own.IsReported ? MatchStep.None : MatchStep.Report;
         }
 
-        return own.Payment.ReferenceHash is not null || input.ConfirmsWithoutReport
+        return own.Payment.ReferenceHash is not null || input.ConfirmsWithoutReport || own.IsOutside
             ? MatchStep.Confirm
             : MatchStep.AwaitReport;
     }

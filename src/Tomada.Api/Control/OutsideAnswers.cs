@@ -1,0 +1,51 @@
+using Tomada.Primitives;
+
+namespace Tomada.Api.Control;
+
+/// <summary>The eMSPs outside the network, and what they must pay.</summary>
+/// <param name="Parties">The eMSPs of all roaming partners.</param>
+/// <param name="Payments">The unsettled payments, and all of the last 12 periods.</param>
+public sealed record OutsideAnswer(OutsidePartyAnswer[] Parties, OutsidePaymentAnswer[] Payments);
+
+/// <summary>An eMSP outside the network, as one OCPI connection reaches it.</summary>
+/// <param name="Connection">The connection's name.</param>
+/// <param name="Party">Its party as a company ID, such as `fr-abc`.</param>
+/// <param name="Enabled">Whether staff allow its drivers.</param>
+/// <param name="HubStatus">What its hub reports: `CONNECTED`, `OFFLINE`, `PLANNED` or `SUSPENDED`.
+/// </param>
+/// <param name="Plan">Its own plan. Without one, the connection's plan or the list price applies.
+/// </param>
+/// <param name="Limit">The unpaid amount from which no further session starts.</param>
+/// <param name="Unpaid">What it owes in each currency, whether it is invoiced or not.</param>
+public sealed record OutsidePartyAnswer(
+    string Connection, string Party, bool Enabled, string? HubStatus, string? Plan, Money? Limit,
+    Money[] Unpaid);
+
+/// <summary>What an outside eMSP must pay for one closed period.</summary>
+/// <param name="Reference">The reference of the transfer.</param>
+/// <param name="Party">The eMSP.</param>
+/// <param name="Period">The settlement period.</param>
+/// <param name="Total">The sum of its invoices. If it is negative, you owe a refund.</param>
+/// <param name="Paid">The part that is settled.</param>
+/// <param name="Due">When it becomes overdue.</param>
+/// <param name="State">`DUE`, `OVERDUE` or `PAID`.</param>
+public sealed record OutsidePaymentAnswer(
+    string Reference, string Party, int Period, Money Total, Money Paid, Timestamp Due,
+    string State);
+
+/// <summary>Changes eMSPs of one roaming partner. What is left out stays as it is.</summary>
+/// <param name="Connection">The connection's name.</param>
+/// <param name="Parties">Parties such as `FR-ABC`. A hub's unknown ones are added.</param>
+/// <param name="Enabled">Whether their drivers may charge.</param>
+/// <param name="Plan">Behind a hub, the name of their own plan; "" for that of the connection.
+/// </param>
+/// <param name="Limit">The limit on what each of them owes.</param>
+/// <param name="NoLimit">Whether to remove that limit.</param>
+public sealed record SetOutsidePartiesRequest(
+    string Connection, string[] Parties, bool? Enabled = null, string? Plan = null,
+    Money? Limit = null, bool? NoLimit = null);
+
+/// <summary>Records how much of an outside eMSP's payment is settled.</summary>
+/// <param name="Reference">The payment's reference.</param>
+/// <param name="Paid">The sum so far, which replaces the earlier one. Default: the total.</param>
+public sealed record SettleOutsideRequest(string Reference, Money? Paid = null);

@@ -1,0 +1,69 @@
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Emsp;
+
+/// <summary>Keeps the eMSPs outside the network, and applies their terms. Thread-safe.</summary>
+internal sealed class OutsideParties(HandlerLedger ledger, EmspStore store)
+{
+    /// <summary>Applies the decisions of staff to a request. A session that a station has already
+    /// started is paid for and stopped.</summary>
+    /// <returns>The request, or why it is rejected.</returns>
+    public static (VoucherRequest Request, string? Why) Admit(
+        SessionRows rows, VoucherRequest request)
+    {
+        if (request.Backend is not { Payer: { } id } use)
+        {
+            return (request, null);
+        }
+
+        if (rows.Parties.Find(use.Connection, id) is not { } party)
+        {
+            return (request, OutsideParty.NotEnabled);
+        }
+
+        string? why = party.WhyNotStart(currency => rows.Bills.Outside.SumUnpaid(id, currency));
+        return request.StartedAt is { } start && party.PaysFor(start)
+            ? (request with { Stop = request.Stop ?? why }, null)
+            : (request, why);
+    }
+
+    /// <summary>Fixes the network's rule of reverse charge for a new session.</summary>
+    public static BackendUse? PinTax(HandlerLedger ledger, BackendUse? use) =>
+        use is { Payer: { } payer, IsReverseCharged: null }
+            ? use with
+            {
+                IsReverseCharged =
+                    ReverseCharging.Applies(ledger.State().Rules, payer, ledger.Self),
+            }
+            : use;
+
+    public OutsideParty? Find(string connection, CompanyId id) =>
+        store.Read(rows => rows.Parties.Find(connection, id));
+
+    /// <inheritdoc cref="OutsidePartyRows.List"/>
+    public List<OutsideParty> List(string connection = "") =>
+        store.Read(rows => rows.Parties.List(connection));
+
+    /// <summary>Adds the parties that are new. The company never sells to itself this way.
+    /// </summary>
+    public Task AddAsync(string connection, IEnumerable<CompanyId> ids, bool isOn)
+    {
+        CompanyId[] added =
+            [.. ids.Distinct().Where(id => id != ledger.Self && Find(connection, id) is null)];
+        return added.Length == 0
+            ? Task.CompletedTask
+            : WriteAsync(rows => Array.ForEach(added, x => rows.Parties.Add(connection, x, isOn)));
+    }
+
+    /// <summary>Runs a change, and waits until it is on disk.</summary>
+    public Task WriteAsync(Action<SessionRows> change) => store.WriteAsync(
+        rows =>
+        {
+            change(rows);
+            return true;
+        },
+        CancellationToken.None);
+}

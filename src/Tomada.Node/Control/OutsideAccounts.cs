@@ -1,0 +1,190 @@
+using Tomada.Charging;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Node.Agreements;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Ocpi.Emsp;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sessions;
+using Tomada.Primitives;
+using Tomada.Settlement.Banks;
+using Tomada.Settlement.Statements;
+
+namespace Tomada.Node.Control;
+
+/// <summary>
+/// Gives what eMSPs outside the network owe to the invoices, the statements, bank matching and the
+/// list of things to do. Thread-safe.
+/// </summary>
+internal sealed class OutsideAccounts(
+    LedgerClient ledger, HistoryReader histories, EmspService emsp, DriverBills bills)
+{
+    private const string Page = "finance/partners";
+
+    private volatile HealthFinding[] _duties = [];
+
+    public IEnumerable<HealthFinding> CheckHealth() => _duties;
+
+    public PaymentReference ReferenceOf(OutsideDebt debt) => PaymentReference.OfOutside(
+        ledger.State.Network, debt.Period, ledger.Self, debt.Party, debt.Total.Currency);
+
+    public async Task<List<OutsideDebt>> ListDebtsAsync(CancellationToken ct)
+    {
+        await bills.ClosePeriodsAsync(ct);
+        return emsp.Bills.Read(rows => rows.Outside.ListDebts());
+    }
+
+    /// <summary>Returns the lines of a period. They are read as they are used.</summary>
+    public async Task<IEnumerable<StatementLine>> ReadLinesAsync(int period, CancellationToken ct)
+    {
+        await bills.ClosePeriodsAsync(ct);
+        return ReadLines(period);
+    }
+
+    /// <exception cref="UserException">The period has not ended.</exception>
+    public async Task<Statement> OpenStatementAsync(
+        int number, DateRange range, CancellationToken ct)
+    {
+        if (number <= 0 || number >= ledger.State.OpenPeriodNumber
+            || await histories.ReadAsync(view => view.Period(number), ct) is not { } period)
+        {
+            throw UserException.Failed(
+                $"Period {number} has not ended, or this node no longer has it.");
+        }
+
+        IEnumerable<Money> totals =
+            from debt in await ListDebtsAsync(ct)
+            where debt.Period == number
+            group debt.Total.Amount by debt.Total.Currency into same
+            select new Money(same.Sum(), same.Key);
+        return Statement.OfOutside(ledger.Self, period, totals, ReadLines(number), range);
+    }
+
+    /// <summary>Lists what bank entries can pay. A refund is left out, so that no payment file
+    /// returns money that has not arrived.</summary>
+    public async Task<Dictionary<PaymentId, Payment>> ListPaymentsAsync(CancellationToken ct) => (
+        from debt in await ListDebtsAsync(ct)
+        where debt is { ClosedAt: not null, Total.Amount: > 0 }
+        group debt by new PaymentId(debt.Period, ReferenceOf(debt).Number) into same
+        where same.Count() == 1
+        select (same.Key, ToPayment(same.Single()))).ToDictionary();
+
+    /// <summary>Records the settled part of a payment; null for all of it.</summary>
+    /// <exception cref="ControlProblemException">The reference or the amount is wrong.</exception>
+    public async Task SettleAsync(string reference, Money? paid, CancellationToken ct)
+    {
+        OutsideDebt debt = (await ListDebtsAsync(ct))
+            .Find(each => each.ClosedAt is not null && $"{ReferenceOf(each)}" == reference)
+            ?? throw ControlProblem.NotFound(
+                $"No invoice of a partner has the reference '{ControlProblem.Shorten(reference)}'.",
+                "Nenhuma fatura de parceiro tem essa referência.");
+        (Money total, Money amount) = (debt.Total, paid ?? debt.Total);
+        if (amount.Currency != total.Currency || amount.Amount < Math.Min(0, total.Amount)
+            || amount.Amount > Math.Max(0, total.Amount))
+        {
+            throw ControlProblem.Unprocessable(
+                $"The amount must be between zero and {total}, but is {amount}.",
+                $"O valor deve estar entre zero e {total}, mas é {amount}.");
+        }
+
+        await emsp.Bills.WriteAsync(rows => rows.Outside.SetPaid(debt, amount.Amount), ct);
+        await RefreshAsync(ct);
+    }
+
+    /// <summary>Reads the duties from the disk, which a health check must not do.</summary>
+    public async Task RefreshAsync(CancellationToken ct)
+    {
+        List<OutsideDebt> unpaid = (await ListDebtsAsync(ct)).FindAll(x => x.Unpaid.Amount != 0);
+        var owed = unpaid.ToLookup(x => (x.Party, x.Total.Currency), x => x.Unpaid.Amount);
+        _duties =
+        [
+            .. unpaid.Select(FindDuty).OfType<HealthFinding>(),
+            .. from party in emsp.Outside.List()
+               where party is { IsOn: true, Limit: not null }
+               let limit = party.Limit!.Value
+               let sum = limit with { Amount = owed[(party.Id, limit.Currency)].Sum() }
+               where sum.Amount * 100m >= (decimal)limit.Amount * OutsideLimits.NoticePercent
+               select DescribeLimit(party, sum, limit),
+        ];
+    }
+
+    private static HealthFinding DescribeLimit(OutsideParty party, Money owed, Money limit) => new(
+        HealthCodes.CreditLimit, BackendUse.LabelOf(party.Connection, party.Id),
+        $"The roaming partner {party.Id} owes {owed}, and its drivers are rejected from {limit} "
+            + "on. Record its payments, or raise its limit.")
+    {
+        Duty = new(
+            owed.Amount < limit.Amount ? "partnerNearLimit" : "partnerAtLimit", Page, party.Id,
+            owed),
+    };
+
+    private HealthFinding? FindDuty(OutsideDebt debt)
+    {
+        if (debt is { ClosedAt: not null, Unpaid.Amount: < 0 })
+        {
+            return Describe(
+                "refundPartner", -debt.Unpaid,
+                $"You owe the roaming partner {debt.Party} {-debt.Unpaid} for period "
+                    + $"{debt.Period}. Set it off or refund it, and mark it as settled.");
+        }
+
+        return debt.Due < ledger.Now()
+            ? Describe(
+                "remindPartner", debt.Unpaid,
+                $"The roaming partner {debt.Party} has not paid {debt.Unpaid} of period "
+                    + $"{debt.Period}. Import your bank statement, or remind it.")
+            : null;
+
+        HealthFinding Describe(string action, Money amount, string text) =>
+            new(HealthCodes.PaymentUnconfirmed, $"{ReferenceOf(debt)}", text)
+            {
+                Duty = new(action, Page, debt.Party, amount, debt.Due),
+            };
+    }
+
+    private Payment ToPayment(OutsideDebt debt)
+    {
+        PaymentState open =
+            debt.Due < ledger.Now() ? PaymentState.Overdue : PaymentState.Instructed;
+        bool isPaid = debt.Unpaid.Amount == 0;
+        return new(
+            OwnAdjustment.PaymentNumber, debt.Party, ledger.Self, debt.Total,
+            isPaid ? PaymentState.Confirmed : open, isPaid ? ReferenceOf(debt).Hash : null);
+    }
+
+    private IEnumerable<StatementLine> ReadLines(int period)
+    {
+        const int size = SessionHistoryLimits.RecordsPerPage;
+        long after = 0;
+        while (emsp.Bills.Read(rows => rows.Outside.List(period, after, size)) is [_, ..] page)
+        {
+            after = page[^1].Number;
+            foreach (OutsideLine line in page)
+            {
+                yield return ToStatementLine(line);
+            }
+        }
+    }
+
+    /// <summary>The line has the session's OCPI ID, by which the partner knows it.</summary>
+    private StatementLine ToStatementLine(OutsideLine line)
+    {
+        (OutsideSale sale, TaxPart sum) = (line.Sale, line.Sale.Sum);
+        StatementLine charge = new(
+            LineKind.Cdr, SessionJson.IdOf(ledger.Self, sale.Leg), sale.Leg, sale.Party,
+            ledger.Self, sale.Evse, sale.EndedAt, sum.EnergyWh, sum.Net, sum.Total, Entry: null)
+        {
+            Taxes = sale.Parts,
+            IsReverseCharged = sale.IsReverseCharged,
+            Period = line.Period,
+        };
+        return line.Corrects is null ? charge : charge with
+        {
+            Kind = LineKind.Credit,
+            Debtor = ledger.Self,
+            Creditor = sale.Party,
+            Corrects = new(LineKind.Cdr, sale.EndedAt, sum.Total, line.Corrects),
+        };
+    }
+}

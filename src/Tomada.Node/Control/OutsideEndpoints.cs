@@ -1,0 +1,168 @@
+using Tomada.Api.Control;
+using Tomada.Charging;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Ocpi;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Ocpi;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control;
+
+/// <summary>The routes with which staff decide about eMSPs outside the network.</summary>
+internal sealed class OutsideEndpoints(
+    LedgerClient ledger, EmspService emsp, OcpiService ocpi, OutsideAccounts accounts)
+{
+    private const int PeriodsShown = 12;
+
+    public static void Map(ControlRoutes routes, Func<OutsideEndpoints> self)
+    {
+        routes.Get(
+            new("/outside", "listOutsideParties", StaffRole.Look,
+                "List the eMSPs of the roaming partners, and their payments."),
+            context => self().ListAsync(context.RequestAborted));
+        routes.Post(
+            new("/outside/parties", "setOutsideParties", StaffRole.Money,
+                "Enable or disable eMSPs of a roaming partner, or set their plan or limit."),
+            (SetOutsidePartiesRequest request, HttpContext context) =>
+                self().SetAsync(request, context));
+        routes.Post(
+            new("/outside/payments", "settleOutsidePayment", StaffRole.Money,
+                "Record how much of a roaming partner's payment is settled."),
+            (SettleOutsideRequest request, HttpContext context) =>
+                self().SettleAsync(request, context));
+    }
+
+    private static CompanyId ReadParty(OcpiConnection connection, string? text) =>
+        OcpiParty.From(text) is { } party
+        && (connection.ActsFor(party, OcpiRole.Emsp) || connection.AllowedParties.Contains(party))
+            ? party.Company
+            : throw ControlProblem.Invalid(
+                "party", text ?? "", "one of this partner's parties, such as FR-ABC",
+                "uma empresa deste parceiro, como FR-ABC");
+
+    private async Task<OutsideAnswer> ListAsync(CancellationToken ct)
+    {
+        List<OutsideDebt> debts = await accounts.ListDebtsAsync(ct);
+        ILookup<CompanyId, Money> unpaid = (
+            from debt in debts
+            group debt.Unpaid.Amount by (debt.Party, debt.Total.Currency) into same
+            where same.Sum() != 0
+            select (same.Key.Party, Sum: new Money(same.Sum(), same.Key.Currency)))
+            .ToLookup(each => each.Party, each => each.Sum);
+        int first = ledger.State.OpenPeriodNumber - PeriodsShown;
+        return new(
+            [
+                .. from party in emsp.Outside.List()
+                   let holder = PlanRows.Driver + BackendUse.LabelOf(party.Connection, party.Id)
+                   select new OutsidePartyAnswer(
+                       party.Connection, party.Id.Value, party.OffSince is null, party.HubStatus,
+                       emsp.Plans.Read(rows => rows.FindName(holder)), party.Limit,
+                       [.. unpaid[party.Id]]),
+            ],
+            [
+                .. from debt in debts
+                   where debt.Due is not null && (debt.Period >= first || debt.Unpaid.Amount != 0)
+                   let open = debt.Due < ledger.Now() ? "OVERDUE" : "DUE"
+                   select new OutsidePaymentAnswer(
+                       $"{accounts.ReferenceOf(debt)}", debt.Party.Value, debt.Period, debt.Total,
+                       debt.Paid, debt.Due!.Value, debt.Unpaid.Amount == 0 ? "PAID" : open),
+            ]);
+    }
+
+    private async Task<OutsideAnswer> SettleAsync(SettleOutsideRequest request, HttpContext context)
+    {
+        StaffGuard.SetLogSubject(context, ControlProblem.Shorten(request.Reference));
+        await accounts.SettleAsync(request.Reference, request.Paid, context.RequestAborted);
+        return await ListAsync(context.RequestAborted);
+    }
+
+    private async Task<OutsideAnswer> SetAsync(
+        SetOutsidePartiesRequest request, HttpContext context)
+    {
+        if (ocpi.Bridge?.Context.Partners.Find(request.Connection) is not
+            { Connection: { IsOutside: true, State: not ConnectionState.Removing } to } partner)
+        {
+            throw ControlProblem.NotFound(
+                $"There is no roaming partner '{ControlProblem.Shorten(request.Connection)}'. Add "
+                    + "it with 'tomada ocpi add --partner'.",
+                "Esse parceiro de roaming não existe.");
+        }
+
+        if (request.Limit is { Amount: <= 0 } limit)
+        {
+            throw ControlProblem.Invalid(
+                "limit", $"{limit}", "an amount above zero", "um valor maior que zero");
+        }
+
+        CompanyId[] ids = [.. request.Parties.Select(each => ReadParty(to, each)).Distinct()];
+        StaffGuard.SetLogSubject(
+            context, $"{to.Name} {(ids is [var only] ? only.Value : $"{ids.Length} parties")}");
+        ControlProblemException? problem = null;
+        await emsp.Outside.WriteAsync(rows =>
+        {
+            problem = RejectPlan(rows.Plans, to, request.Plan) ?? RejectTooMany(rows, to, ids);
+            Array.ForEach(problem is null ? ids : [], id => Change(rows, to, id, request));
+        });
+        if (problem is not null)
+        {
+            throw problem;
+        }
+
+        if (request.Plan is not null)
+        {
+            ocpi.Bridge.Context.Partners.Announce(partner, PartnerChange.Configured);
+        }
+
+        await accounts.RefreshAsync(context.RequestAborted);
+        return await ListAsync(context.RequestAborted);
+    }
+
+    private static ControlProblemException? RejectTooMany(
+        SessionRows rows, OcpiConnection to, CompanyId[] ids) =>
+        ids.Union(rows.Parties.List(to.Name).Select(x => x.Id)).Count() > OutsideLimits.PartiesMax
+            ? ControlProblem.Unprocessable(
+                $"A hub can have at most {OutsideLimits.PartiesMax} parties.",
+                $"Um hub pode ter no máximo {OutsideLimits.PartiesMax} empresas.")
+            : null;
+
+    private ControlProblemException? RejectPlan(PlanRows rows, OcpiConnection to, string? name)
+    {
+        if (string.IsNullOrEmpty(name))
+        {
+            return null;
+        }
+
+        string holder = BackendUse.LabelOf(to.Name);
+        if (to.HubParty is null)
+        {
+            return ControlProblem.Unprocessable(
+                $"A direct partner has one set of tariffs. Assign the plan to {holder}.",
+                "Um parceiro direto tem um só conjunto de tarifas. Escolha o plano da conexão.");
+        }
+
+        return RetailPlanEndpoints.RejectUnknown(rows, name)
+            ?? ProviderPlans.Reject(ocpi, rows.List().Find(each => each.Name == name), [holder]);
+    }
+
+    private void Change(
+        SessionRows rows, OcpiConnection to, CompanyId id, SetOutsidePartiesRequest request)
+    {
+        OutsideParty party = rows.Parties.Add(to.Name, id, isOn: to.HubParty is null)!;
+        bool isOn = request.Enabled ?? party.OffSince is null;
+        rows.Parties.Put(party with
+        {
+            OffSince = isOn ? null : party.OffSince ?? ledger.Now(),
+            Limit = request.NoLimit == true ? null : request.Limit ?? party.Limit,
+        });
+        string holder = PlanRows.Driver + BackendUse.LabelOf(to.Name, id);
+        if (request.Plan is { } plan && plan != (rows.Plans.FindName(holder) ?? ""))
+        {
+            rows.Plans.Assign(holder, plan.Length == 0 ? null : plan, ledger.Now());
+        }
+    }
+}
