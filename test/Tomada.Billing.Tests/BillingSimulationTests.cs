@@ -23,6 +23,10 @@ public sealed class BillingSimulationTests
 
     public static TheoryData<string> Known => [.. KnownStories.All.Keys];
 
+    public static IEnumerable<TheoryDataRow<string>> KnownAtStations => KnownStories.All
+        .Where(each => each.Value.Protocol < Protocol.Ocpi211)
+        .Select((each, i) => new TheoryDataRow<string>(each.Key).InFullCheck(unless: i == 0));
+
     public static TheoryData<string> Days => [.. KnownDays.All.Keys];
 
     public static TheoryData<string> Scripts => [.. StationScripts.All.Keys];
@@ -67,6 +71,20 @@ public sealed class BillingSimulationTests
     [MemberData(nameof(Parts))]
     public Task Every_session_is_billed_at_its_true_price_or_held(int part) =>
         PlayAsync(part, StoryGenerator.Create);
+
+    [Theory]
+    [MemberData(nameof(Parts))]
+    public Task An_outside_payer_owes_the_true_price_unless_the_session_is_held(int part) =>
+        PlayAsync(part, OutsideStories.Create);
+
+    [Theory]
+    [MemberData(nameof(KnownAtStations))]
+    public async Task An_outside_payer_is_billed_correctly_in_a_story_that_once_failed(string name)
+    {
+        Story story = KnownStories.All[name] with { HasOutsidePayers = true };
+        Violation? violation = (await RunAsync(story)).Violation;
+        Assert.True(violation is null, $"{violation}\n{string.Join('\n', violation?.Trace ?? [])}");
+    }
 
     [Theory]
     [MemberData(nameof(Parts))]

@@ -23,6 +23,11 @@ internal sealed class StoryPlayer(Story story, SimulatedNetwork network, Teller 
 
     public async Task PlayAsync()
     {
+        if (network.CpoNode.Payers is { } payers)
+        {
+            await network.Time.RunAsync(payers.ConnectAsync(story.Drivers));
+        }
+
         await teller.OpenAsync(_prices);
         await WaitAsync(10);
         foreach (Episode episode in story.Episodes)
@@ -143,7 +148,11 @@ internal sealed class StoryPlayer(Story story, SimulatedNetwork network, Teller 
     private async Task OfferAsync(Episode episode, bool isOffered)
     {
         Visit visit = episode.Visits[0];
-        if (episode.Has(CardBlockedAfter))
+        if (episode.Has(CardBlockedAfter) && network.CpoNode.Payers is { } payers)
+        {
+            await network.Time.RunAsync(payers.PutTokenAsync(visit.Driver, isOffered));
+        }
+        else if (episode.Has(CardBlockedAfter))
         {
             CardFilter card = CardFilter.OfId(SimulatedNetwork.CardOf(visit.Driver));
             OwnCards cards = network.HomeOf(visit.Driver).Cards.Own;

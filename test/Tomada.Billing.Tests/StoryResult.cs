@@ -24,7 +24,8 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
     {
         try
         {
-            await using SimulatedNetwork network = new(story.Drivers);
+            await using SimulatedNetwork network =
+                new(story.Drivers, hasOutsidePayers: story.HasOutsidePayers);
             await using Teller teller = Teller.Create(story.Protocol, network);
             StoryPlayer player = new(story, network, teller);
             await player.PlayAsync();
@@ -49,7 +50,7 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
     private static async Task<StoryResult> CheckAsync(
         List<TrueSession> sessions, SimulatedNetwork network, Teller teller)
     {
-        ILookup<TrueSession, Bill> bills = ReadBills();
+        ILookup<TrueSession, Bill> bills = await ReadBillsAsync();
         StoryResult counted = Count(sessions, bills);
         Violation? violation = Check(isReviewed: false);
         List<string> notes = [];
@@ -61,7 +62,7 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
                 notes.AddRange(why is null ? [] : [$"Staff cannot bill {each.Key}: {why}"]);
             }
 
-            bills = ReadBills();
+            bills = await ReadBillsAsync();
             violation = Check(isReviewed: true) ?? violation;
         }
 
@@ -80,8 +81,12 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
         };
         return counted with { Violation = violation };
 
-        ILookup<TrueSession, Bill> ReadBills() =>
-            BillChecks.Assign(sessions, network.ReadBills(teller.FindOrigin));
+        async Task<ILookup<TrueSession, Bill>> ReadBillsAsync()
+        {
+            // Outside sales are booked once a minute.
+            await (network.HasOutsidePayers ? network.Time.PassAsync(120) : Task.CompletedTask);
+            return BillChecks.Assign(sessions, network.ReadBills(teller.FindOrigin));
+        }
 
         // A needless review must not hide a wrong bill.
         Violation? Check(bool isReviewed) => sessions

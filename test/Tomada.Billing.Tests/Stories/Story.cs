@@ -171,6 +171,9 @@ internal sealed record Story(Protocol Protocol, Prices Prices, ImmutableArray<Ep
 
     public Habit Habit { get; init; }
 
+    /// <summary>Whether every card is the token of an eMSP outside the network.</summary>
+    public bool HasOutsidePayers { get; init; }
+
     public static Distortion[] PriceChanges { get; } =
     [
         Distortion.PriceChangesBefore, Distortion.PriceChangesDuring, Distortion.PriceChangesAfter,
@@ -186,6 +189,6 @@ internal sealed record Story(Protocol Protocol, Prices Prices, ImmutableArray<Ep
         .Prepend(Prices);
 
     public override string ToString() =>
-        $"{Protocol}, {Prices}, habit {Habit}"
+        $"{Protocol}, {Prices}, habit {Habit}" + (HasOutsidePayers ? ", outside payers" : "")
         + string.Concat(Episodes.Select(each => $"\n  {each}"));
 }

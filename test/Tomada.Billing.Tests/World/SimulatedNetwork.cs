@@ -16,14 +16,15 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
 {
     private const string MemoryFolder = "/dev/shm";
 
-    public SimulatedNetwork(IEnumerable<int> drivers, bool hasDeviceHandlers = false)
+    public SimulatedNetwork(
+        IEnumerable<int> drivers, bool hasDeviceHandlers = false, bool hasOutsidePayers = false)
     {
-        HasDeviceHandlers = hasDeviceHandlers;
+        (HasDeviceHandlers, HasOutsidePayers) = (hasDeviceHandlers, hasOutsidePayers);
         Database.LongWork = TaskCreationOptions.None;
         Ledger = new LocalLedger(EmspId, Rules.Default, Time.Clock, CpoId);
         Calls = new MemoryCalls(Time.Clock);
         (CpoNode, EmspNode) = (new(this, CpoId), new(this, EmspId));
-        foreach (int driver in drivers)
+        foreach (int driver in hasOutsidePayers ? [] : drivers)
         {
             HomeOf(driver).Cards.Add(new AddCardRequest(CardOf(driver), Driver: $"{driver}"));
         }
@@ -56,6 +57,9 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
     /// <summary>Whether stations reach the CPO's real handlers, which know reservations.</summary>
     public bool HasDeviceHandlers { get; }
 
+    /// <inheritdoc cref="Story.HasOutsidePayers"/>
+    public bool HasOutsidePayers { get; }
+
     /// <summary>The reservations of the eMSP's drivers.</summary>
     public Dictionary<LegId, DriverLeg> Legs { get; } = [];
 
@@ -67,7 +71,8 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
 
     public static Timestamp ToLedger(DateTimeOffset time) => new(time.ToUnixTimeMilliseconds());
 
-    public SimulatedNode HomeOf(int driver) => driver == Story.OwnDriver ? CpoNode : EmspNode;
+    public SimulatedNode HomeOf(int driver) =>
+        HasOutsidePayers || driver == Story.OwnDriver ? CpoNode : EmspNode;
 
     public async Task RestartAsync(CompanyId company)
     {
@@ -107,7 +112,7 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
         }
     }
 
-    /// <summary>Reads the CDRs that stand, and the CPO's other sessions.</summary>
+    /// <summary>Reads the CDRs and outside sales that stand, and all other sessions.</summary>
     public List<Bill> ReadBills(Func<CpoSession, int?> findOrigin)
     {
         LedgerState state = Ledger.State;
@@ -119,6 +124,18 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
             CpoSession? own = sessions.Find(each => each.Voucher?.Leg == cdr.Session.Leg);
             sessions.Remove(own!);
             Add(cdr.Evse, cdr.Period.From, cdr.EnergyWh, cdr, own);
+        }
+
+        foreach (OutsideSale sale in ReadOutsideSales())
+        {
+            CpoSession? own = sessions.Find(each => each.Voucher?.Leg == sale.Leg);
+            Assert.True(sessions.Remove(own!), $"A line is repeated or has no session.\n{sale}");
+            Add(sale.Evse, own!.Start, sale.Sum.EnergyWh, null, own);
+            bills[^1] = bills[^1] with
+            {
+                Driver = OutsidePayers.DriverOf(sale),
+                Cents = sale.Sum.Total.Amount,
+            };
         }
 
         sessions.ForEach(x => Add(x.Report.Evse, x.Start, ShownWh(x), null, x));
@@ -134,7 +151,7 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
                     : null,
                 DateTimeOffset.FromUnixTimeMilliseconds(start.UnixMs),
                 wh,
-                cdr?.DriverTotal.Amount ?? OwnCentsOf(session!),
+                cdr?.DriverTotal.Amount ?? (HasOutsidePayers ? null : OwnCentsOf(session!)),
                 session?.Review,
                 session?.Id.ToString())
             {
@@ -168,4 +185,12 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
         session is { Total.EnergyWh: 0, Report.Doubt.ClaimedWh: { } claimed }
             ? claimed
             : session.Total.EnergyWh;
+
+    private List<OutsideSale> ReadOutsideSales()
+    {
+        bool isOnLedger =
+            HasOutsidePayers && Ledger.Blocks.SelectMany(each => each.After.Cdrs.Values).Any();
+        Assert.False(isOnLedger, "An outside eMSP's session is on the ledger.");
+        return CpoNode.Payers?.ReadSales() ?? [];
+    }
 }

@@ -60,6 +60,7 @@ internal sealed class SimulatedNode : IAsyncDisposable
                 findEarlier: Emsp.Tariffs.FindEarlier, findRemoved: Emsp.Tariffs.FindRemoved,
                 listSince: Emsp.Tariffs.ListSince);
             Cpo.AddWorkers(Tasks);
+            Payers = network.HasOutsidePayers ? new OutsidePayers(this, log) : null;
         }
 
         _running = Tasks.RunAsync(CancellationToken.None);
@@ -77,6 +78,9 @@ internal sealed class SimulatedNode : IAsyncDisposable
 
     /// <summary>Only the CPO's node has it.</summary>
     public CpoService Cpo { get; } = null!;
+
+    /// <summary>Present at the CPO's node if outside eMSPs pay.</summary>
+    public OutsidePayers? Payers { get; }
 
     /// <summary>Present while the node runs its device handlers.</summary>
     public NodeBroker? Broker { get; private set; }
@@ -118,6 +122,7 @@ internal sealed class SimulatedNode : IAsyncDisposable
         await _stop.CancelAsync();
         await _running;
         await (_devices?.DisposeAsync() ?? ValueTask.CompletedTask);
+        Payers?.Dispose();
         await Emsp.DisposeAsync();
         await Cards.DisposeAsync();
         _store?.Dispose();
