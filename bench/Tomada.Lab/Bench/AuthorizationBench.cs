@@ -5,7 +5,7 @@ using Tomada.Devices;
 namespace Tomada.Lab.Bench;
 
 /// <summary>
-/// Presents one company's cards at another company's stations at a fixed rate. It measures from the
+/// Presents an eMSP's cards at another company's stations at a fixed rate. It measures from the
 /// tap to the station's decision, which includes MQTT, the call to the eMSP and both disk writes.
 /// </summary>
 internal static class AuthorizationBench
@@ -18,7 +18,7 @@ internal static class AuthorizationBench
 
     /// <summary>Returns the times of the measured authorizations.</summary>
     public static async Task<Latencies> RunAsync(
-        DemoCompany cpo, int cards, CancellationToken stop)
+        DemoCompany cpo, int cards, Func<int, string> idOf, CancellationToken stop)
     {
         FleetConfig fleet = await PublishAsync(cpo, stop);
         Station[] stations =
@@ -42,7 +42,7 @@ internal static class AuthorizationBench
             for (int i = 0; i < count && await timer.WaitForNextTickAsync(stop); i++)
             {
                 taps.Add(TapAsync(
-                    stations[i % Stations], i, i < firstMeasured ? warmUp : measured, stop));
+                    stations[i % Stations], idOf(i), i < firstMeasured ? warmUp : measured, stop));
             }
 
             await Task.WhenAll(taps);
@@ -57,10 +57,10 @@ internal static class AuthorizationBench
     }
 
     private static async Task TapAsync(
-        Station station, int card, Latencies times, CancellationToken stop)
+        Station station, string card, Latencies times, CancellationToken stop)
     {
         CardAnswer answer = await times.MeasureAsync(
-            () => station.AuthorizeAsync(CardsBench.IdOf(card), null, stop));
+            () => station.AuthorizeAsync(card, null, stop));
         if (answer.Why is { } why)
         {
             throw UserException.Failed($"A valid card was rejected: {why}");

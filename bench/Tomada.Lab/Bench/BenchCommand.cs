@@ -183,12 +183,15 @@ internal static class BenchCommand
     private static Command Cards()
     {
         Option<int> cards =
-            Number("--cards", 1_000_000, 1, CardLimits.CardsMax, "Cards in the list");
+            Number("--cards", 1_000_000, 0, CardLimits.CardsMax, "Cards in the list (0 skips it)");
+        Option<int> outside = Number(
+            "--outside", 0, 0, CardLimits.OutsideTokensMax, "Tokens of 1,000 eMSPs behind a hub");
         Command command = new("cards", "Measure card lists and authorizations between members.")
         {
-            cards,
+            cards, outside,
         };
-        command.SetAction((parsed, stop) => CardsBench.RunAsync(parsed.GetValue(cards), stop));
+        command.SetAction((parsed, stop) =>
+            CardsBench.RunAsync(parsed.GetValue(cards), parsed.GetValue(outside), stop));
         return command;
     }
 

@@ -19,18 +19,35 @@ internal static class CardsBench
     // Odd, so multiplying by it shuffles the 7-byte IDs without repeating one.
     private const ulong Shuffle = 0x9E3779B97F4A7C15;
 
-    public static async Task<int> RunAsync(int cards, CancellationToken stop)
+    public static async Task<int> RunAsync(int cards, int outside, CancellationToken stop)
     {
+        if (cards == 0 && outside == 0)
+        {
+            throw UserException.Failed("There is nothing to measure. Set --cards or --outside.");
+        }
+
         string folder = Directory.CreateTempSubdirectory("tomada-bench-").FullName;
         try
         {
             await using TomadaSystem system = new(folder, nodes: 2);
             await system.StartAsync(stop);
             (DemoCompany emsp, DemoCompany cpo) = (system.Companies[0], system.Companies[1]);
-            await ImportAsync(emsp, Path.Combine(folder, "cards.csv"), cards, stop);
-            bool isMet = await TransferAsync(emsp, cpo, cards, stop);
-            isMet &= await AuthorizeAsync(cpo, cards, stop);
-            isMet &= await BlockAsync(emsp, cards, stop);
+            bool isMet = true;
+            if (cards > 0)
+            {
+                await ImportAsync(emsp, Path.Combine(folder, "cards.csv"), cards, stop);
+                isMet &= await TransferAsync(emsp, cpo, cards, stop);
+                isMet &= ReportTaps(
+                    "authorize", await AuthorizationBench.RunAsync(cpo, cards, IdOf, stop));
+                isMet &= await BlockAsync(emsp, cards, stop);
+            }
+
+            if (outside > 0)
+            {
+                isMet &= ReportTaps(
+                    "outside tap", await OutsideTokensBench.RunAsync(system, outside, stop));
+            }
+
             return isMet ? ExitCodes.Passed : ExitCodes.Failed;
         }
         finally
@@ -84,12 +101,10 @@ internal static class CardsBench
         return cards > TargetCards || (seconds <= TargetSeconds && atCpo <= TargetMegabytes);
     }
 
-    private static async Task<bool> AuthorizeAsync(
-        DemoCompany cpo, int cards, CancellationToken stop)
+    private static bool ReportTaps(string what, Latencies times)
     {
-        Latencies times = await AuthorizationBench.RunAsync(cpo, cards, stop);
         int rate = AuthorizationBench.PerSecond;
-        Report("authorize", $"{times}, {rate} per second (target: p99 {AuthorizeTargetMs} ms)");
+        Report(what, $"{times}, {rate} per second (target: p99 {AuthorizeTargetMs} ms)");
         return times.Percentile(99) <= AuthorizeTargetMs;
     }
 
@@ -114,9 +129,9 @@ internal static class CardsBench
     }
 
     /// <summary>Includes the write-ahead log.</summary>
-    private static long BytesOf(DemoCompany company) =>
+    public static long BytesOf(DemoCompany company) =>
         new DirectoryInfo(company.DataDirectory).GetFiles("cards.db*").Sum(file => file.Length);
 
-    private static void Report(string what, FormattableString text) =>
+    public static void Report(string what, FormattableString text) =>
         Console.WriteLine($"{what,-11} {text.ToString(CultureInfo.InvariantCulture)}");
 }
