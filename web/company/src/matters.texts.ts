@@ -101,6 +101,22 @@ export const t = texts({
   'do.answerAgreement': ['{company} proposes an agreement', '{company} propôs um acordo'],
   'do.agreementEnds': ['Your agreement with {company} ends', 'Seu acordo com {company} vai terminar'],
   'do.issueInvoices': ['Issue your invoices for {amount}', 'Emita suas faturas de {amount}'],
+  'do.remindPartner': [
+    'The roaming partner {company} is late with {amount}',
+    'O parceiro de roaming {company} está com {amount} em atraso',
+  ],
+  'do.refundPartner': [
+    'Set off or refund {amount} to the roaming partner {company}',
+    'Abata ou devolva {amount} ao parceiro de roaming {company}',
+  ],
+  'do.partnerNearLimit': [
+    'The roaming partner {company} owes {amount}, and is near its limit',
+    'O parceiro de roaming {company} deve {amount} e está perto do limite',
+  ],
+  'do.partnerAtLimit': [
+    'The roaming partner {company} owes {amount}, and has reached its limit. Its drivers cannot charge',
+    'O parceiro de roaming {company} deve {amount} e atingiu o limite. Os motoristas dele não podem recarregar',
+  ],
   'do.invoiceDirectly': [
     'Invoice {amount} to {company} outside the network', 'Cobre {amount} de {company} fora da rede',
   ],

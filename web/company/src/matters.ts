@@ -22,7 +22,7 @@ export const tones: Tone[] = ['bad', 'wait', 'calm'];
 type Problem = Facts['status']['health'][number];
 
 /** Drivers are being rejected, or soon will be. */
-const urgent = ['paySoon', 'payLate', 'releasePayment', 'askForCredit', 'askForCreditNow'];
+const urgent = ['paySoon', 'payLate', 'releasePayment', 'askForCredit', 'askForCreditNow', 'partnerAtLimit'];
 
 /** Whether the company has accepted an invitation, and has never been a member. */
 export function isCandidate({ phase, self, members, parties }: Facts['network']): boolean {

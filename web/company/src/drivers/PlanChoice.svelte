@@ -16,7 +16,7 @@
     : 'card' in holder && each.cards.includes(holder.card)))?.name ?? '');
   // Several drivers can have different plans, so none is preselected for them.
   let chosen = $derived('drivers' in holder ? null : current);
-  // The default plan does not apply to the guests of a payment provider.
+  // The default plan does not apply to payment providers and roaming partners.
   const usual = $derived(
     'driver' in holder && connectionIn(holder.driver) ? undefined : plans.find((each) => each.isDefault));
   const fallback = $derived(usual ? $t('default.named', { name: visible(usual.name) }) : $t('list'));

@@ -6,10 +6,10 @@
   import Badge from '../../../shared/ui/Badge.svelte';
   import Empty from '../../../shared/ui/Empty.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
-  import { connectionIn } from '../ocpi/model';
+  import { connectionIn, isGuest } from '../ocpi/model';
   import Action from '../parts/Action.svelte';
   import RuleText from '../prices/RuleText.svelte';
-  import { control } from '../world';
+  import { control, facts } from '../world';
   import { readPlans } from './api';
   import PlanEditor from './PlanEditor.svelte';
   import { t } from './plans.texts';
@@ -30,7 +30,9 @@
     </div>
     {#each all as plan (plan.version)}
       {@const name = visible(plan.name)}
-      {@const providers = plan.drivers.flatMap((id) => connectionIn(id) ?? [])}
+      {@const connected = plan.drivers.filter((id) => connectionIn(id) !== null)}
+      {@const providers = connected.filter((id) => isGuest(id, $facts?.ocpi?.connections)).map(connectionIn)}
+      {@const partners = connected.length - providers.length}
       <section class="card stack" aria-label={name}>
         <div class="actions spread">
           <h2>{name} {#if plan.isDefault}<Badge text={$t('default')} tone="good" />{/if}</h2>
@@ -53,8 +55,9 @@
         </div>
         {#each plan.rules as rule, at (at)}<RuleText {rule} />{/each}
         <p class="soft small">
-          {$t('drivers', { n: plan.drivers.length - providers.length })}
+          {$t('drivers', { n: plan.drivers.length - connected.length })}
           {#if providers.length > 0}· {$t('guests', { names: providers.join(', ') })}{/if}
+          {#if partners > 0}· {$t('partners', { n: partners })}{/if}
           {#if plan.cards.length > 0}· {$t('cards', { n: plan.cards.length })}{/if}
         </p>
       </section>

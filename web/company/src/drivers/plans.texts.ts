@@ -30,6 +30,7 @@ export const t = texts({
   drivers: ['{n|# driver|# drivers}', '{n|# motorista|# motoristas}'],
   cards: ['{n|# card without a driver|# cards without a driver}', '{n|# cartão sem motorista|# cartões sem motorista}'],
   guests: ['guests of {names}', 'clientes sem conta de {names}'],
+  partners: ['{n|# roaming partner|# roaming partners}', '{n|# parceiro de roaming|# parceiros de roaming}'],
   plan: ['Plan', 'Plano'],
   list: ['List price', 'Preço de tabela'],
   default: ['Default', 'Padrão'],

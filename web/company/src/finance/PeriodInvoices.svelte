@@ -95,7 +95,7 @@
       </div>
       <Unbilled />
       <ul class="rows">
-        {#each items as { number, buyer: company, issuedOn, amounts, files, problems, warnings, cancels, canceledBy, rebate } (number)}
+        {#each items as { number, buyer: company, issuedOn, amounts, files, problems, warnings, cancels, canceledBy, rebate, outside } (number)}
           <li class="stack" aria-label={number}>
             <div>
               <p class="row spread">
@@ -104,7 +104,8 @@
               </p>
               <p class="row">
                 <code>{number}</code>
-                {#if rebate}<Badge text={$t('rebate')} />{/if}
+                {#if outside}<Badge text={$t('outside')} />
+                {:else if rebate}<Badge text={$t('rebate')} />{/if}
                 {#if canceledBy}<Badge text={$t('canceled', { number: canceledBy })} tone="wait" />
                 {:else if issuedOn !== null}<Badge text={$t('issued', { day: dayOf(issuedOn) })} tone="good" />
                 {:else if problems.length > 0}<Badge text={$t('blocked')} tone="bad" />

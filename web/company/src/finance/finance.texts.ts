@@ -13,6 +13,15 @@ export const t = texts({
   'tab.penalties': ['Penalties', 'Multas'],
   'tab.agreements': ['Agreements', 'Acordos'],
   'tab.limits': ['Credit limits', 'Limites de crédito'],
+  'tab.partners': ['Roaming partners', 'Parceiros de roaming'],
+  'partners.apart': [
+    'Sales to roaming partners are listed separately',
+    'As vendas a parceiros de roaming são listadas à parte',
+  ],
+  'partners.open': [
+    '{n|# open payment|# open payments} of roaming partners',
+    '{n|# pagamento|# pagamentos} de parceiros de roaming em aberto',
+  ],
   periods: ['Periods', 'Períodos'],
   company: ['Company', 'Empresa'],
   status: ['Status', 'Status'],
@@ -78,8 +87,8 @@ export const t = texts({
   'part.running': ['Active reserved sessions', 'Sessões ativas com reserva'],
   'part.forecast': ['Forecast', 'Previsão'],
   'balances.none': [
-    'There are no roaming charges in this period yet.',
-    'Ainda não há cobranças de roaming neste período.',
+    'There are no charges between members in this period yet.',
+    'Ainda não há cobranças entre membros neste período.',
   ],
   'balances.hint': [
     'A company with a positive balance receives money, and one with a negative balance pays. '
@@ -114,8 +123,8 @@ export const t = texts({
     'Com os saldos atuais, estes pagamentos passam a ser devidos:',
   ],
   'close.none': [
-    'With the current balances, no payment becomes due.',
-    'Com os saldos atuais, nenhum pagamento passa a ser devido.',
+    'With the current balances, no payment between members becomes due.',
+    'Com os saldos atuais, nenhum pagamento entre membros passa a ser devido.',
   ],
   statement: ['Statement', 'Extrato'],
   'statement.file': ['Statement of period {n} as {format}', 'Extrato do período {n} em {format}'],

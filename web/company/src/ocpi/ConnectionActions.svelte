@@ -75,7 +75,7 @@
     <p>{$t('remove.meaning', { name: connection.name })}</p>
     {#if connection.evses > 0}<p>{$t('remove.evses', { n: connection.evses })}</p>{/if}
     {#if connection.unsent > 0}<p>{$t('remove.unsent', { n: connection.unsent })}</p>{/if}
-    <p>{$t('remove.stays')}</p>
+    <p>{$t(connection.partner ? 'remove.owed' : 'remove.stays')}</p>
     {#if removal.isRejected}
       <Choice text={$t('remove.force')} hint={$t('remove.force.hint')}>
         <input type="checkbox" bind:checked={removal.force} />

@@ -5,6 +5,7 @@
   import Navigation from '../../../shared/ui/Navigation.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import Stat from '../../../shared/ui/Stat.svelte';
+  import Parties from '../partners/Parties.svelte';
   import Action from '../parts/Action.svelte';
   import { control, language, may, when } from '../world';
   import { connectionLink, type Connection, type Handshake } from './api';
@@ -43,7 +44,8 @@
     ['parties', connection.parties.join(', ')],
     ['roles', connection.roles.join(', ')],
     ['modules', [...new Set(connection.modules.map((each) => each.split(' ')[0]))].join(', ')],
-    ['network', $t(connection.hub ? 'network.hub' : 'network.party', { id: connection.networkParty })],
+    [connection.partner ? 'company' : 'network',
+      $t(connection.hub ? 'network.hub' : 'network.party', { id: connection.networkParty })],
   ] as const).filter(([, value]) => value !== ''));
 
   async function publish() {
@@ -65,6 +67,7 @@
     <span lang="en">{visible(connection.failure ?? '')}</span>
   </p>
 {/if}
+{#if connection.warning}<p class="note">{$t('warning')}</p>{/if}
 {#if view !== 'settings' && isCpo(connection) && settingsOf(connection).publish === 'false'}
   <div class="note actions spread">
     <span>{$t('unpublished')}</span>
@@ -99,6 +102,7 @@
     />
   </div>
   {#if connection.paymentProvider}<Guests {connection} />{/if}
+  {#if connection.partner && connection.state !== 'REMOVING'}<Parties {connection} />{/if}
   <section class="card" aria-labelledby="details">
     <h2 id="details">{$t('details')}</h2>
     <dl class="facts">

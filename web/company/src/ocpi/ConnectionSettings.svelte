@@ -47,29 +47,31 @@
 
 <Form label={$t('save')} {save} back={connectionLink(before.name)}>
   <div class="grid columns" style:--column="24rem">
-    <section class="card stack" aria-labelledby="roaming">
-      <div><h2 id="roaming">{$t(before.paymentProvider ? 'guests' : 'roaming')}</h2></div>
-      {#each roaming as setting (setting.name)}
-        <SettingField name={setting.name} bind:value={setting.value} />
-      {/each}
-      {#if members.length > 0 && !before.paymentProvider}
-        <div role="group" aria-labelledby="leave-out">
-          <h3 id="leave-out">{$t('leaveOut')}</h3>
-          <p class="soft small">{$t('leaveOut.hint')}</p>
-          <div class="row">
-            {#each members as id (id)}
-              <label><input type="checkbox" value={id} bind:group={form.leftOut} /> {$named(id)}</label>
-            {/each}
+    {#if !before.partner}
+      <section class="card stack" aria-labelledby="roaming">
+        <div><h2 id="roaming">{$t(before.paymentProvider ? 'guests' : 'roaming')}</h2></div>
+        {#each roaming as setting (setting.name)}
+          <SettingField name={setting.name} bind:value={setting.value} />
+        {/each}
+        {#if members.length > 0 && !before.paymentProvider}
+          <div role="group" aria-labelledby="leave-out">
+            <h3 id="leave-out">{$t('leaveOut')}</h3>
+            <p class="soft small">{$t('leaveOut.hint')}</p>
+            <div class="row">
+              {#each members as id (id)}
+                <label><input type="checkbox" value={id} bind:group={form.leftOut} /> {$named(id)}</label>
+              {/each}
+            </div>
           </div>
-        </div>
-      {/if}
-    </section>
+        {/if}
+      </section>
+    {/if}
     <section class="card stack" aria-labelledby="transport">
       <div><h2 id="transport">{$t('transport')}</h2></div>
       <label class="field">
-        <span>{$t('parties')}</span>
+        <span>{$t(before.partner ? 'partnerParty' : 'parties')}</span>
         <input required spellcheck="false" bind:value={form.parties} />
-        <small>{$t('parties.hint', { example: before.parties[0] ?? '' })}</small>
+        <small>{$t(before.partner ? 'partnerParty.hint' : 'parties.hint', { example: before.parties[0] ?? '' })}</small>
       </label>
       <label class="field">
         <span>{$t('origins')}</span>

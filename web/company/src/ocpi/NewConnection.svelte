@@ -27,13 +27,15 @@
   });
 
   const isProvider = $derived(form.role === 'PROVIDER');
+  const partner = $derived(/^PARTNER_(.+)/.exec(form.role)?.[1]);
+  const isOwn = $derived(!isProvider && !partner);
   const mayBeCpo = $derived(form.role === '' || form.role === 'CPO');
 
   async function add() {
     const { name, role, version, hub, url, token } = form;
     added(await control.post('/ocpi/connections', {
       name, version,
-      ...(isProvider ? { paymentProvider: true } : { hub, role: role || undefined }),
+      ...(isOwn ? { hub, role: role || undefined } : { paymentProvider: isProvider, partner }),
       parties: listOf(form.parties),
       origins: listOf(form.origins),
       networkParty: form.networkParty.trim() || undefined,
@@ -53,9 +55,9 @@
         <small>{$t('name.hint')}</small>
       </label>
       <label class="field">
-        <span>{$t('parties')}</span>
+        <span>{$t(partner ? 'partnerParty' : 'parties')}</span>
         <input required spellcheck="false" bind:value={form.parties} />
-        <small>{$t('parties.hint', { example: company.toUpperCase() })}</small>
+        <small>{$t(partner ? 'partnerParty.hint' : 'parties.hint', { example: company.toUpperCase() })}</small>
       </label>
       <label class="field">
         <span>{$t('role')}</span>
@@ -64,8 +66,11 @@
           <option value="CPO">{$t('role.cpo')}</option>
           <option value="EMSP">{$t('role.emsp')}</option>
           <option value="PROVIDER">{$t('role.provider')}</option>
+          <option value="PARTNER_HUB">{$t('role.hub')}</option>
+          <option value="PARTNER_EMSP">{$t('role.partner')}</option>
         </select>
         {#if isProvider}<small>{$t('role.provider.hint')}</small>{/if}
+        {#if partner}<small>{$t('role.partner.hint')}</small>{/if}
       </label>
     </div>
     {#if mayBeCpo}<SettingField name="publish" bind:value={form.settings.publish} />{/if}
@@ -93,9 +98,12 @@
         </label>
         {#if mayBeCpo}<SettingField name="vat" bind:value={form.settings.vat} />{/if}
         <label class="field">
-          <span>{$t('networkParty')}</span>
-          <input placeholder="{company.slice(0, 2).toUpperCase()}-TOM" bind:value={form.networkParty} />
-          <small>{$t('networkParty.hint')}</small>
+          <span>{$t(partner ? 'ownParty' : 'networkParty')}</span>
+          <input
+            placeholder={(partner ? company : `${company.slice(0, 2)}-TOM`).toUpperCase()}
+            bind:value={form.networkParty}
+          />
+          <small>{$t(partner ? 'ownParty.hint' : 'networkParty.hint')}</small>
         </label>
         <label class="field">
           <span>{$t('origins')}</span>
@@ -103,7 +111,7 @@
           <small>{$t('origins.hint')}</small>
         </label>
       </div>
-      {#if !isProvider}
+      {#if isOwn}
         <Choice text={$t('hub')} hint={$t('hub.hint')}>
           <input type="checkbox" bind:checked={form.hub} />
         </Choice>

@@ -45,6 +45,22 @@ export const t = texts({
     'It sees and starts only your own charge points. You cannot change this later.',
     'Ele só vê e inicia os seus pontos de recarga. Não é possível alterar isso depois.',
   ],
+  'role.hub': ['Roaming hub', 'Hub de roaming'],
+  'role.partner': ['Roaming eMSP', 'eMSP de roaming'],
+  'role.partner.hint': [
+    'It is outside the network, and sees only your own charge points. You cannot change this later.',
+    'Ele está fora da rede e só vê os seus pontos de recarga. Não é possível alterar isso depois.',
+  ],
+  partnerParty: ['Partner’s party', 'Identificador do parceiro'],
+  'partnerParty.hint': [
+    'Country code and party ID, such as FR-ABC. For a hub, enter only its own.',
+    'Código do país e party ID, como FR-ABC. Para um hub, informe apenas o dele.',
+  ],
+  ownParty: ['Your party', 'Seu identificador'],
+  'ownParty.hint': [
+    'The partner sees your company under this ID. You cannot change it later.',
+    'O parceiro vê sua empresa com este ID. Não é possível alterá-lo depois.',
+  ],
   guests: ['Guests', 'Clientes sem conta'],
   guestUrl: ['Provider’s payment page', 'Página de pagamento do provedor'],
   'guestUrl.hint': [
@@ -210,6 +226,10 @@ export const t = texts({
   'remove.stays': [
     'Sessions that are already billed stay on the ledger, and are settled as usual.',
     'As sessões já cobradas continuam no livro-razão e são compensadas normalmente.',
+  ],
+  'remove.owed': [
+    'Its eMSPs still owe you for their past sessions.',
+    'Os eMSPs dele continuam devendo as sessões já realizadas.',
   ],
   'remove.force': ['Force the removal', 'Forçar a remoção'],
   'remove.force.hint': [

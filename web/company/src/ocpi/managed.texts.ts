@@ -17,5 +17,6 @@ export const t = texts({
   open: ['Open the connection {name}', 'Abrir a conexão {name}'],
   from: ['From the backend {name}', 'Do backend {name}'],
   guest: ['Guest, paying through {name}', 'Cliente sem conta, pagando por {name}'],
+  partner: ['Driver of {party}, through {name}', 'Motorista de {party}, via {name}'],
   driver: ['Customer of the backend {name}', 'Cliente do backend {name}'],
 });

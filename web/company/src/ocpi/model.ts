@@ -23,9 +23,13 @@ export const isCpo = ({ roles }: Connection): boolean =>
 export const hasFailed = ({ httpStatus, ocpiStatus }: TraceEntry): boolean =>
   Math.floor(httpStatus / 100) !== 2 || Math.floor(ocpiStatus / 1000) !== 1;
 
-/** Returns NAME for a station or driver with the ID `ocpi:NAME`, and null for any other. */
+/** Returns NAME for a station or driver with the ID `ocpi:NAME` or `ocpi:NAME/PARTY`, or else null. */
 export const connectionIn = (id: string | null): string | null =>
-  /^ocpi:(.+)$/.exec(id ?? '')?.[1] ?? null;
+  /^ocpi:([^/]+)/.exec(id ?? '')?.[1] ?? null;
+
+/** Returns the eMSP outside the network that a driver's ID stands for, or null. */
+export const partyIn = (id: string | null): string | null =>
+  /^ocpi:[^/]+\/(.+)$/.exec(id ?? '')?.[1] ?? null;
 
 /** Whether a driver's ID stands for the guests of a payment provider. */
 export const isGuest = (id: string | null, connections: readonly Connection[] = []): boolean =>

@@ -90,6 +90,15 @@ export const t = texts({
   network: ['The network appears as', 'A rede aparece como'],
   'network.party': ['One party, {id}', 'Um único parceiro, {id}'],
   'network.hub': ['The hub {id}', 'O hub {id}'],
+  company: ['Your company appears as', 'Sua empresa aparece como'],
+  warning: [
+    'A party of this backend is not your company’s ID, so make sure that the backend is your own. A '
+      + 'CPO’s sites are published as yours, and you pay for an eMSP’s cards at every member. To sell '
+      + 'to another company, add it as a Roaming hub or Roaming eMSP instead.',
+    'Um identificador deste backend não é o da sua empresa, então confira se o backend é seu. Os locais '
+      + 'de um CPO são publicados como seus, e você paga pelos cartões de um eMSP em todos os membros. '
+      + 'Para vender a outra empresa, adicione-a como Hub de roaming ou eMSP de roaming.',
+  ],
   unpublished: [
     'This backend’s locations are not published. Run the check, and then publish them.',
     'Os locais deste backend não estão publicados. Faça a verificação e depois publique-os.',

@@ -126,6 +126,11 @@ export const t = texts({
     'The backend does not answer for its cards. Find the failed request in the connection’s trace.',
     'O backend não responde pelos seus cartões. Procure a falha na aba Requisições da conexão.',
   ],
+  'kind.postcode-missing': ['Locations without a postcode', 'Locais sem CEP'],
+  'advice.postcode-missing': [
+    'The partner may reject them. Add the postcode on each location’s page.',
+    'O parceiro pode recusá-los. Informe o CEP na página de cada local.',
+  ],
   'kind.guest-tariff': ['Tariffs without a guest price', 'Tarifas sem preço para clientes sem conta'],
   'advice.guest-tariff': [
     'Guests cannot start where these tariffs apply. Change the provider’s plan or the tariff.',

@@ -4,7 +4,8 @@
   import { link } from '../../../shared/router';
   import { connectionLink } from '../ocpi/api';
   import { t as managed } from '../ocpi/managed.texts';
-  import { connectionIn, isGuest } from '../ocpi/model';
+  import { connectionIn, isGuest, partyIn } from '../ocpi/model';
+  import { partyLink } from '../partners/api';
   import { facts, named } from '../world';
   import type { Row } from './history';
   import { t } from './sessions.texts';
@@ -12,10 +13,13 @@
   const { row }: { row: Row } = $props();
 
   const backend = $derived(connectionIn(row.driver));
+  const party = $derived(partyIn(row.driver));
   const kind = $derived(isGuest(row.driver, $facts?.ocpi?.connections) ? 'guest' : 'driver');
 </script>
 
-{#if backend}
+{#if backend && party}
+  <a href={partyLink(backend, party)}>{$managed('partner', { party, name: visible(backend) })}</a>
+{:else if backend}
   <a href={connectionLink(backend)}>{$managed(kind, { name: visible(backend) })}</a>
 {:else if row.driver}
   <a href={link(['drivers', row.driver])}>{visible(row.driverName ?? row.driver)}</a>

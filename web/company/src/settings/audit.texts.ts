@@ -13,6 +13,11 @@ export const t = texts({
   'action.acceptAgreement': ['Accept agreement', 'Aceitar acordo'],
   'action.endAgreement': ['End agreement', 'Encerrar acordo'],
   'action.adjustCharge': ['Credit an old charge', 'Estornar cobrança antiga'],
+  'action.setOutsideParties': ['Change a roaming partner’s eMSPs', 'Alterar eMSPs de parceiro de roaming'],
+  'action.settleOutsidePayment': [
+    'Record a roaming partner’s payment',
+    'Registrar pagamento de parceiro de roaming',
+  ],
   'action.markRebatePaid': ['Mark rebate as paid', 'Marcar devolução como paga'],
   'action.freeEvse': ['Release charge point', 'Liberar ponto de recarga'],
   'action.acceptSessionRequest': ['Accept session', 'Aceitar sessão'],

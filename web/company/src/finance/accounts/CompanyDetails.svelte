@@ -14,13 +14,20 @@
   import RecordForm from './RecordForm.svelte';
   import { fields, grouped, type Details, type CompanyRecord } from './records';
 
-  const { facts }: { facts: Facts } = $props();
+  const { facts, partners }: { facts: Facts; partners: string[] } = $props();
 
   const self = $derived(facts.signIn.company);
   const isAllowed = $derived($may('money'));
   const details = resource((signal) =>
     isAllowed ? control.get('/company-details', signal) : Promise.resolve(null));
   let editing = $state.raw<Omit<ComponentProps<typeof RecordForm>, 'close' | 'isOwn'> | null>(null);
+
+  // A hub can bring a thousand eMSPs, so those without a record are only offered for selection.
+  const unlisted = $derived.by(() => {
+    const listed = details.data?.records.map((each) => each.company) ?? [];
+    return [...new Set(partners)].filter((each) => !listed.includes(each)).sort();
+  });
+  let partner = $state('');
 
   /** A former member stays listed while it has a record. */
   const companiesOf = (records: { company: string }[]) =>
@@ -67,6 +74,22 @@
 <Loaded from={details}>
   {#snippet children(all)}
     {#if all !== null}
+      {#if unlisted.length > 0}
+        <div class="card fields">
+          <label class="field">
+            <span>{$t('partner')}</span>
+            <select bind:value={partner}>
+              {#each unlisted as each (each)}<option value={each}>{each}</option>{/each}
+            </select>
+          </label>
+          <button
+            type="button"
+            class="button"
+            disabled={!unlisted.includes(partner)}
+            onclick={() => (editing = { record: { company: partner }, index: null, version: all.version })}
+          >{$t('partner.add')}</button>
+        </div>
+      {/if}
       <div class="grid">
         {#each companiesOf([...all.records, ...all.received]) as company (company)}
           {@const own = [...all.records.entries()].filter(([, each]) => each.company === company)}
@@ -75,7 +98,9 @@
           <section class="card stack" aria-label={$named(company)}>
             <div class="row spread">
               <h3>{$named(company)} <span class="soft small">{company}</span></h3>
-              {#if !own.some(([, each]) => hasAccount(each))}<Badge text={$t('noAccount')} tone="wait" />
+              {#if partners.includes(company) && !facts.network.members.includes(company)}
+                <Badge text={$t('partner')} />
+              {:else if !own.some(([, each]) => hasAccount(each))}<Badge text={$t('noAccount')} tone="wait" />
               {:else if company === self}<Badge text={$t('own')} />{/if}
             </div>
             {#each own as [index, each] (index)}

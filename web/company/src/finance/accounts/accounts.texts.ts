@@ -11,6 +11,8 @@ export const t = texts({
     'Você precisa do perfil financeiro para ver as contas bancárias.',
   ],
   own: ['Your company', 'Sua empresa'],
+  partner: ['Roaming partner', 'Parceiro de roaming'],
+  'partner.add': ['Enter details', 'Cadastrar dados'],
   none: ['No details yet.', 'Ainda não há dados.'],
   noAccount: ['No bank account', 'Sem conta bancária'],
   changed: [

@@ -5,6 +5,8 @@
   import { t } from './bank.texts';
 
   const { match, amount }: { match: Match; amount?: Match['toPay'] } = $props();
+
+  const kind = $derived(match.rebate ? 'rebate' : 'period');
 </script>
 
 <span>
@@ -14,6 +16,6 @@
     })}
   </strong><br />
   <span class="soft small">
-    {$t(match.rebate ? 'rebate' : 'period', { n: match.period })} · <code>{match.reference}</code>
+    {$t(match.outside ? 'outside' : kind, { n: match.period })} · <code>{match.reference}</code>
   </span>
 </span>
