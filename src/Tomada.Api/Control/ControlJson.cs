@@ -33,6 +33,7 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(OutsideAnswer))]
 [JsonSerializable(typeof(SetOutsidePartiesRequest))]
 [JsonSerializable(typeof(SettleOutsideRequest))]
+[JsonSerializable(typeof(CloseOutsideMonthRequest))]
 [JsonSerializable(typeof(SavePlanRequest))]
 [JsonSerializable(typeof(AddChargerRequest))]
 [JsonSerializable(typeof(ReaderTokenAnswer))]

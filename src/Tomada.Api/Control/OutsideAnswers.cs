@@ -4,8 +4,15 @@ namespace Tomada.Api.Control;
 
 /// <summary>The eMSPs outside the network, and what they must pay.</summary>
 /// <param name="Parties">The eMSPs of all roaming partners.</param>
-/// <param name="Payments">The unsettled payments, and all of the last 12 periods.</param>
-public sealed record OutsideAnswer(OutsidePartyAnswer[] Parties, OutsidePaymentAnswer[] Payments);
+/// <param name="Payments">The unsettled payments, and all of the last 12 months.</param>
+/// <param name="Months">All closed months with sales, such as 202701, the newest first.</param>
+/// <param name="OpenMonth">The current month; null if it was closed early.</param>
+public sealed record OutsideAnswer(
+    OutsidePartyAnswer[] Parties, OutsidePaymentAnswer[] Payments, int[] Months, int? OpenMonth);
+
+/// <summary>Closes the current month early. Later sessions belong to the next one.</summary>
+/// <param name="Month">The current month, such as 202701.</param>
+public sealed record CloseOutsideMonthRequest(int Month);
 
 /// <summary>An eMSP outside the network, as one OCPI connection reaches it.</summary>
 /// <param name="Connection">The connection's name.</param>
@@ -21,10 +28,11 @@ public sealed record OutsidePartyAnswer(
     string Connection, string Party, bool Enabled, string? HubStatus, string? Plan, Money? Limit,
     Money[] Unpaid);
 
-/// <summary>What an outside eMSP must pay for one closed period.</summary>
+/// <summary>What an outside eMSP must pay for one closed month.</summary>
 /// <param name="Reference">The reference of the transfer.</param>
 /// <param name="Party">The eMSP.</param>
-/// <param name="Period">The settlement period.</param>
+/// <param name="Period">The month, such as 202701. The invoice and statement routes take it as a
+/// period.</param>
 /// <param name="Total">The sum of its invoices. If it is negative, you owe a refund.</param>
 /// <param name="Paid">The part that is settled.</param>
 /// <param name="Due">When it becomes overdue.</param>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Charging;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Numerics;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Charging;
 

@@ -26,10 +26,8 @@ internal sealed record BankLedger(
     /// <summary>The rebates and credits that a bank entry can belong to.</summary>
     public IReadOnlyList<(PaymentReference Reference, Payment Payment)> Rebates { get; init; } = [];
 
-    /// <summary>The invoices of eMSPs outside the network, which are not on the ledger either.
-    /// </summary>
-    public IReadOnlyDictionary<PaymentId, Payment> Outside { get; init; } =
-        new Dictionary<PaymentId, Payment>();
+    /// <summary>The invoices of eMSPs outside the network, which have months for periods.</summary>
+    public Dictionary<PaymentId, OwnPayment> Outside { get; init; } = [];
 
     public DateOnly Today => DayOf(Now);
 
@@ -40,8 +38,7 @@ internal sealed record BankLedger(
         select Own(period, payment, payment.Number)).Concat(
         Rebates.Where(each => each.Payment.IsOpen)
             .Select(each => Find(new PaymentId(each.Reference.Period, each.Reference.Number)))
-            .Concat(Outside.Where(each => each.Value.IsOpen).Select(each => Find(each.Key)))
-            .OfType<OwnPayment>());
+            .OfType<OwnPayment>()).Concat(Outside.Values.Where(each => each.Payment.IsOpen));
 
     public OwnPayment? Find(PaymentId id) =>
         id.Period is > 0 and <= LedgerLimits.PeriodMax
@@ -49,7 +46,7 @@ internal sealed record BankLedger(
         && (period.Payments.ElementAtOrDefault(id.Number - 1) ?? FindRebate(id)) is { } payment
         && IsParty(payment)
             ? Own(period, payment, id.Number)
-            : null;
+            : Outside.GetValueOrDefault(id);
 
     public OwnPayment Own(int period, Payment payment, DateOnly closedOn) => new(
         PaymentReference.Of(Network, period, payment.Number), payment, payment.To == Company,
@@ -58,16 +55,13 @@ internal sealed record BankLedger(
     /// <summary>Two rebates with the same number would be confused, so neither is found.</summary>
     private Payment? FindRebate(PaymentId id) =>
         Rebates.Where(x => (x.Reference.Period, x.Reference.Number) == (id.Period, id.Number))
-            .ToArray() is [var only] ? only.Payment : Outside.GetValueOrDefault(id);
+            .ToArray() is [var only] ? only.Payment : null;
 
     private OwnPayment Own(Period period, Payment payment, int number)
     {
         OwnPayment own = new(
             PaymentReference.Of(Network, period.Number, number), payment, payment.To == Company,
-            DayOf(period.Until!.Value))
-        {
-            IsOutside = payment == Outside.GetValueOrDefault(new(period.Number, number)),
-        };
+            DayOf(period.Until!.Value));
         return payment.IsOpen ? Complete(own, period) : own;
     }
 

@@ -30,8 +30,11 @@ internal sealed class BankService(
     public Action? Saved { get; set; }
 
     /// <summary>Lists the payments of eMSPs outside the network.</summary>
-    public Func<CancellationToken, Task<Dictionary<PaymentId, Payment>>> ListOutside { get; set; } =
-        _ => Task.FromResult<Dictionary<PaymentId, Payment>>([]);
+    public Func<CancellationToken, Task<Dictionary<PaymentId, OwnPayment>>>? ListOutside
+    {
+        get;
+        set;
+    }
 
     /// <summary>Records that one of those has arrived.</summary>
     public Func<PaymentReference, Task>? ConfirmOutside { get; set; }
@@ -168,7 +171,7 @@ internal sealed class BankService(
             state.Periods.Values.Where(each => each.State == PeriodState.Closed),
             number => number < open ? history.Period(number) : null)
         {
-            Outside = await ListOutside(stop),
+            Outside = ListOutside is { } list ? await list(stop) : [],
             Rebates =
             [
                 .. all.Where(each => each.IsKnownToBank)

@@ -40,18 +40,17 @@ internal sealed class DriverBills(
         }
 
         await BookAsync(ct);
-        await ClosePeriodsAsync(ct);
+        await CloseOutsideAsync(Current.Plus(-1), ct);
     }
 
-    /// <summary>Completes the lines of outside eMSPs in the periods that have ended.</summary>
-    public async Task ClosePeriodsAsync(CancellationToken ct)
+    /// <summary>Completes the lines of outside eMSPs in a month and all before it.</summary>
+    public async Task CloseOutsideAsync(BillMonth month, CancellationToken ct)
     {
-        LedgerState state = ledger.State();
-        Period open = state.Periods[state.OpenPeriodNumber];
-        if (store.Read(rows => rows.Outside.FindClosed()) < open.Number - 1)
+        if (store.Read(rows => rows.Outside.FindClosed() < month.Number && rows.Outside.IsUsed()))
         {
+            Timestamp end = new(Math.Min(month.EndIn(ledger.State()).UnixMs, ledger.Now().UnixMs));
             await BookAsync(ct);
-            await store.WriteAsync(rows => rows.Outside.Close(open.Number - 1, open.From), ct);
+            await store.WriteAsync(rows => rows.Outside.Close(month.Number, end), ct);
         }
     }
 
@@ -162,7 +161,7 @@ internal sealed class DriverBills(
         }
         else if (rows.Remove(mark))
         {
-            booking.Book(rows.Outside, ledger.State(), mark.Leg, mark.Since);
+            booking.Book(rows.Outside, ledger.State(), mark.Leg, mark.Since ?? ledger.Now());
         }
     }
 

@@ -34,15 +34,14 @@ internal sealed record OutsideBooking(OutsideSale? Sale, bool IsEstimate = false
             IsEstimate: local is null && !session.IsWaived);
     }
 
-    /// <summary>Books it in the period of its change, unless that is closed.</summary>
-    public void Book(OutsideLineRows rows, LedgerState state, LegId leg, Timestamp? changedAt)
+    /// <summary>Books it in the month of its change, unless that is closed.</summary>
+    public void Book(OutsideLineRows rows, LedgerState state, LegId leg, Timestamp changedAt)
     {
         if (IsEstimate && rows.FindLast(leg) is not null)
         {
             return;
         }
 
-        Period open = state.Periods[state.OpenPeriodNumber];
-        rows.Book(leg, Sale, changedAt < open.From ? open.Number - 1 : open.Number);
+        rows.Book(leg, Sale, BillMonth.Of(state, changedAt).Number);
     }
 }

@@ -9,6 +9,7 @@ using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Partners;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sessions;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Statements;
 using Tomada.Node.Storage;
@@ -25,8 +26,9 @@ internal sealed class InvoiceEndpoints(
 {
     private const string ZipType = "application/zip";
 
-    private static readonly ControlParameter s_period =
-        new("period", typeof(int), "The number of a closed settlement period.");
+    private static readonly ControlParameter s_period = new(
+        "period", typeof(int),
+        "The number of a closed settlement period. For roaming partners, a month such as 202701.");
 
     private static readonly ControlParameter s_name = new(
         "name", typeof(string), "A name from an invoice's `files`. Default: a zip file with all.");
@@ -96,10 +98,20 @@ internal sealed class InvoiceEndpoints(
     public async Task<InvoiceListAnswer?> ListNewestAsync(CancellationToken stop)
     {
         int period = ledger.State.OpenPeriodNumber - 1;
-        return period == 0 ? null : await new PeriodInvoices(
+        return period == 0 ? null : await ListAsync(period, stop);
+    }
+
+    /// <summary>Lists the invoices of the last closed month with sales to roaming partners.
+    /// </summary>
+    public async Task<InvoiceListAnswer?> ListNewestOutsideAsync(CancellationToken stop) =>
+        (await outside.ListDebtsAsync(stop)).FindLast(each => each.ClosedAt is not null) is { } debt
+            ? await ListAsync(debt.Period, stop)
+            : null;
+
+    private Task<InvoiceListAnswer> ListAsync(int period, CancellationToken stop) =>
+        new PeriodInvoices(
             SourceOf(period, isConfirmed: false), new InvoiceArchive(store.DataDirectory),
             InvoiceTexts.English, null).ListAsync(stop);
-    }
 
     private Task<InvoiceListAnswer> IssueAsync(
         HttpContext context, IssueInvoicesRequest request, CompanyId? buyer) => UseAsync(
@@ -161,7 +173,8 @@ internal sealed class InvoiceEndpoints(
         return new(
             state.Network,
             period,
-            stop => OpenAsync(statements.OpenAsync(period, since: null, range: default, stop)),
+            stop => OpenMonth(stop)
+                ?? OpenAsync(statements.OpenAsync(period, since: null, range: default, stop)),
             details.LoadForInvoices,
             evse => state.Evses.GetValueOrDefault(evse) is { } found
                 ? state.Locations.GetValueOrDefault(found.Published.Location)
@@ -169,16 +182,20 @@ internal sealed class InvoiceEndpoints(
             state.Rules.PeriodTimeZone ?? state.Locations.Values
                 .FirstOrDefault(each => each.Location.Company == ledger.Self)?.TimeZone)
         {
-            OpenSumsAsync = stop => OpenAsync(statements.OpenSumsAsync(period, stop)),
+            OpenSumsAsync = stop => OpenMonth(stop) ?? OpenAsync(statements.OpenSumsAsync(period, stop)),
             MayLackInvoices = ended =>
                 state.MayPrecede(ended.Until!.Value, store.Holds.LostBeforeMs),
             IsNotIssued = isConfirmed,
             Rules = state.Rules,
-            ReadOutsideAsync = stop => outside.ReadLinesAsync(period, stop),
             OutsidePaymentMs = (long)OutsideLimits.PayWithin.TotalMilliseconds,
             Rebates = rebates.SignedIn(period),
             Credits = [.. agreements.Credits.Where(each => each.Terms.BookedIn == period)],
         };
+
+        Task<Statement>? OpenMonth(CancellationToken stop) =>
+            BillMonth.OfNumber(state, period) is { } month
+                ? outside.OpenStatementAsync(month, range: default, stop)
+                : null;
 
         static async Task<Statement> OpenAsync(Task<Statement> opening)
         {

@@ -9,6 +9,7 @@ using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sessions;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
+using Tomada.Settlement.Banks.Matching;
 using Tomada.Settlement.Statements;
 
 namespace Tomada.Node.Control;
@@ -17,12 +18,15 @@ namespace Tomada.Node.Control;
 /// Gives what eMSPs outside the network owe to the invoices, the statements, bank matching and the
 /// list of things to do. Thread-safe.
 /// </summary>
-internal sealed class OutsideAccounts(
-    LedgerClient ledger, HistoryReader histories, EmspService emsp, DriverBills bills)
+internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, DriverBills bills)
 {
-    private const string Page = "finance/partners";
+    public const string Page = "finance/partners";
 
     private volatile HealthFinding[] _duties = [];
+
+    /// <summary>The current month; null if staff have closed it early.</summary>
+    public int? OpenMonth => bills.Current.Number is var month
+        && month > emsp.Bills.Read(rows => rows.Outside.FindClosed()) ? month : null;
 
     public IEnumerable<HealthFinding> CheckHealth() => _duties;
 
@@ -31,39 +35,47 @@ internal sealed class OutsideAccounts(
 
     public async Task<List<OutsideDebt>> ListDebtsAsync(CancellationToken ct)
     {
-        await bills.ClosePeriodsAsync(ct);
+        await bills.CloseOutsideAsync(bills.Current.Plus(-1), ct);
         return emsp.Bills.Read(rows => rows.Outside.ListDebts());
     }
 
-    /// <summary>Returns the lines of a period. They are read as they are used.</summary>
-    public async Task<IEnumerable<StatementLine>> ReadLinesAsync(int period, CancellationToken ct)
+    /// <summary>Closes the current month early. Later sessions belong to the next one.</summary>
+    public async Task CloseMonthAsync(CancellationToken ct)
     {
-        await bills.ClosePeriodsAsync(ct);
-        return ReadLines(period);
+        await bills.CloseOutsideAsync(bills.Current.Plus(-1), ct);
+        await bills.CloseOutsideAsync(bills.Current, ct);
+        await RefreshAsync(ct);
     }
 
-    /// <exception cref="UserException">The period has not ended.</exception>
+    /// <exception cref="UserException">The month is not closed.</exception>
     public async Task<Statement> OpenStatementAsync(
-        int number, DateRange range, CancellationToken ct)
+        BillMonth month, DateRange range, CancellationToken ct)
     {
-        if (number <= 0 || number >= ledger.State.OpenPeriodNumber
-            || await histories.ReadAsync(view => view.Period(number), ct) is not { } period)
+        int number = month.Number;
+        List<OutsideDebt> debts = (await ListDebtsAsync(ct)).FindAll(x => x.Period == number);
+        if (number > emsp.Bills.Read(rows => rows.Outside.FindClosed()))
         {
             throw UserException.Failed(
-                $"Period {number} has not ended, or this node no longer has it.");
+                $"The roaming partners' month {month} is not closed. Wait until it has ended.");
         }
 
-        IEnumerable<Money> totals =
-            from debt in await ListDebtsAsync(ct)
-            where debt.Period == number
-            group debt.Total.Amount by debt.Total.Currency into same
-            select new Money(same.Sum(), same.Key);
-        return Statement.OfOutside(ledger.Self, period, totals, ReadLines(number), range);
+        LedgerState state = ledger.State;
+        Period period = new(
+            number, PeriodState.Closed, month.Plus(-1).EndIn(state),
+            debts.FirstOrDefault()?.ClosedAt ?? month.EndIn(state),
+            [
+                .. from debt in debts
+                   group debt.Total.Amount by debt.Total.Currency into same
+                   select new Position(ledger.Self, new Money(same.Sum(), same.Key)),
+            ],
+            Payments: [], $"{month}", BillMonth.ZoneOf(state));
+        return Statement.OfOutside(ledger.Self, period, ReadLines(number), range);
     }
 
     /// <summary>Lists what bank entries can pay. A refund is left out, so that no payment file
     /// returns money that has not arrived.</summary>
-    public async Task<Dictionary<PaymentId, Payment>> ListPaymentsAsync(CancellationToken ct) => (
+    public async Task<Dictionary<PaymentId, OwnPayment>> ListPaymentsAsync(
+        CancellationToken ct) => (
         from debt in await ListDebtsAsync(ct)
         where debt is { ClosedAt: not null, Total.Amount: > 0 }
         group debt by new PaymentId(debt.Period, ReferenceOf(debt).Number) into same
@@ -75,7 +87,7 @@ internal sealed class OutsideAccounts(
     public async Task SettleAsync(string reference, Money? paid, CancellationToken ct)
     {
         OutsideDebt debt = (await ListDebtsAsync(ct))
-            .Find(each => each.ClosedAt is not null && $"{ReferenceOf(each)}" == reference)
+            .FindLast(each => each.ClosedAt is not null && $"{ReferenceOf(each)}" == reference)
             ?? throw ControlProblem.NotFound(
                 $"No invoice of a partner has the reference '{ControlProblem.Shorten(reference)}'.",
                 "Nenhuma fatura de parceiro tem essa referência.");
@@ -143,14 +155,16 @@ internal sealed class OutsideAccounts(
             };
     }
 
-    private Payment ToPayment(OutsideDebt debt)
+    private OwnPayment ToPayment(OutsideDebt debt)
     {
         PaymentState open =
             debt.Due < ledger.Now() ? PaymentState.Overdue : PaymentState.Instructed;
         bool isPaid = debt.Unpaid.Amount == 0;
-        return new(
+        Payment payment = new(
             OwnAdjustment.PaymentNumber, debt.Party, ledger.Self, debt.Total,
             isPaid ? PaymentState.Confirmed : open, isPaid ? ReferenceOf(debt).Hash : null);
+        DateOnly day = DateOnly.FromDateTime(debt.ClosedAt!.Value.ToDateTimeOffset().UtcDateTime);
+        return new(ReferenceOf(debt), payment, IsIncoming: true, day) { IsOutside = true };
     }
 
     private IEnumerable<StatementLine> ReadLines(int period)

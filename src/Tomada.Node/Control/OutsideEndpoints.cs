@@ -9,6 +9,7 @@ using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sessions;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
@@ -17,7 +18,7 @@ namespace Tomada.Node.Control;
 internal sealed class OutsideEndpoints(
     LedgerClient ledger, EmspService emsp, OcpiService ocpi, OutsideAccounts accounts)
 {
-    private const int PeriodsShown = 12;
+    private const int MonthsShown = 12;
 
     public static void Map(ControlRoutes routes, Func<OutsideEndpoints> self)
     {
@@ -35,6 +36,11 @@ internal sealed class OutsideEndpoints(
                 "Record how much of a roaming partner's payment is settled."),
             (SettleOutsideRequest request, HttpContext context) =>
                 self().SettleAsync(request, context));
+        routes.Post(
+            new("/outside/closed", "closeOutsideMonth", StaffRole.Money,
+                "Close the roaming partners' current month early, to invoice it now."),
+            (CloseOutsideMonthRequest request, HttpContext context) =>
+                self().CloseAsync(request.Month, context));
     }
 
     private static CompanyId ReadParty(OcpiConnection connection, string? text) =>
@@ -54,7 +60,7 @@ internal sealed class OutsideEndpoints(
             where same.Sum() != 0
             select (same.Key.Party, Sum: new Money(same.Sum(), same.Key.Currency)))
             .ToLookup(each => each.Party, each => each.Sum);
-        int first = ledger.State.OpenPeriodNumber - PeriodsShown;
+        int first = BillMonth.Of(ledger.State, ledger.Now()).Plus(-MonthsShown).Number;
         return new(
             [
                 .. from party in emsp.Outside.List()
@@ -71,13 +77,29 @@ internal sealed class OutsideEndpoints(
                    select new OutsidePaymentAnswer(
                        $"{accounts.ReferenceOf(debt)}", debt.Party.Value, debt.Period, debt.Total,
                        debt.Paid, debt.Due!.Value, debt.Unpaid.Amount == 0 ? "PAID" : open),
-            ]);
+            ],
+            emsp.Bills.Read(rows => rows.Outside.ListClosed()),
+            accounts.OpenMonth);
     }
 
     private async Task<OutsideAnswer> SettleAsync(SettleOutsideRequest request, HttpContext context)
     {
         StaffGuard.SetLogSubject(context, ControlProblem.Shorten(request.Reference));
         await accounts.SettleAsync(request.Reference, request.Paid, context.RequestAborted);
+        return await ListAsync(context.RequestAborted);
+    }
+
+    private async Task<OutsideAnswer> CloseAsync(int month, HttpContext context)
+    {
+        StaffGuard.SetLogSubject(context, $"{month}");
+        int current = BillMonth.Of(ledger.State, ledger.Now()).Number;
+        if (month != current)
+        {
+            throw ControlProblem.Invalid(
+                "month", $"{month}", $"the current month, {current}", $"o mês atual, {current}");
+        }
+
+        await accounts.CloseMonthAsync(context.RequestAborted);
         return await ListAsync(context.RequestAborted);
     }
 

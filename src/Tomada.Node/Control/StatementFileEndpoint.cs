@@ -5,6 +5,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Sessions;
 using Tomada.Node.Statements;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -34,9 +35,6 @@ internal sealed class StatementFileEndpoint(
     private static readonly ControlParameter s_until =
         new("until", typeof(string), "Only lines before this RFC 3339 time.");
 
-    private static readonly ControlParameter s_outside = new(
-        "outside", typeof(bool), "If true, the sales to roaming partners instead of the ledger's.");
-
     private static readonly Dictionary<StatementFormat, string> s_types = new()
     {
         [StatementFormat.Csv] = "text/csv",
@@ -56,7 +54,7 @@ internal sealed class StatementFileEndpoint(
             HttpMethods.Get,
             new("/statements/{period:int}/file", "getStatementFile", StaffRole.Look,
                 "Download this company's statement for a settlement period.",
-                period, s_format, s_report, s_decimal, s_from, s_until, s_outside),
+                period, s_format, s_report, s_decimal, s_from, s_until),
             bodies,
             context => self().SendAsync(context, (int)period.Number(context)!));
         routes.Map(
@@ -121,14 +119,13 @@ internal sealed class StatementFileEndpoint(
         DateRange range = RangeOf(context, needsStart: period is null);
         int last = period ?? state.Periods.Keys.Last();
         Timestamp? since = period is null ? range.From : null;
-        bool isOutside = period is not null && s_outside.Flag(context);
 
         // The totals are checked after the last line, so nothing is sent before that.
         await using FileStream file = PrivateFiles.CreateTemporary(store.DataDirectory);
         try
         {
-            Statement statement = isOutside
-                ? await outside.OpenStatementAsync(last, range, context.RequestAborted)
+            Statement statement = BillMonth.OfNumber(state, last) is { } month
+                ? await outside.OpenStatementAsync(month, range, context.RequestAborted)
                 : await statements.OpenAsync(last, since, range, context.RequestAborted);
             await StatementWriter.WriteAsync(statement, options, file, context.RequestAborted);
             context.Response.Headers[StatementFileTotal.Header] =
@@ -142,7 +139,6 @@ internal sealed class StatementFileEndpoint(
 
         file.Position = 0;
         string report = options.Report == StatementReport.Lines ? "" : $"-{options.Report}";
-        report += isOutside ? "-partners" : "";
         string name = $"{ledger.Self}-{(object?)period ?? $"{since}"[..10]}{report}";
         await TypedResults
             .Stream(file, s_types[options.Format], $"{name}.{options.Format}".ToLowerInvariant())

@@ -82,6 +82,15 @@ internal static class InvoiceChecks
                 + "destaca imposto."];
         }
 
+        if (invoice.MayDifferFromCdrs)
+        {
+            yield return t[
+                "This node was restored or lost data, so sessions can be missing or invoiced "
+                + "before. Compare the annex with the partner's CDRs and your last invoice.",
+                "Este nó foi restaurado, e podem faltar sessões ou haver sessões já faturadas. "
+                + "Compare o anexo com os CDRs do parceiro e com a última fatura."];
+        }
+
         if (charges.Key.IsOutside && invoice is { PayTo: null, IsCreditNote: false })
         {
             yield return t[

@@ -60,7 +60,9 @@ internal sealed class InvoicePdf
         Fact(
             _t["Charges from", "Cobranças de"],
             $"{_t.Day(_invoice.Charges.From)} {_t["to", "a"]} {_t.Day(_invoice.Charges.Until)}");
-        Fact(_t["Settlement period", "Período de acerto"], $"{_invoice.Period}");
+        Fact(_t["Settlement period", "Período de acerto"], _invoice.Charges.Key.IsOutside
+            ? $"{_invoice.Period:0000-00}"
+            : $"{_invoice.Period}");
         if (!_invoice.Corrected.IsEmpty)
         {
             Fact(

@@ -51,31 +51,6 @@ internal sealed class InvoiceSums(
         }
     }
 
-    /// <summary>Sums the sales to eMSPs outside the network, which the statement lacks.</summary>
-    public IEnumerable<InvoiceCharges> SumOutside(IEnumerable<StatementLine> lines, int period)
-    {
-        Dictionary<InvoiceKey, InvoiceCharges> sums = [];
-        foreach (StatementLine line in lines)
-        {
-            foreach (TaxPart part in line.Taxes.Where(each => each.Total.Amount != 0))
-            {
-                InvoiceKey key = KeyOf(line, part, isRebate: false) with { IsOutside = true };
-                if (!sums.TryGetValue(key, out InvoiceCharges? sum))
-                {
-                    PaymentReference reference = PaymentReference.OfOutside(
-                        network, period, company, key.Buyer, key.Currency);
-                    sums[key] = sum = new(key, spool) { Reference = reference.ToString() };
-                }
-
-                sum.Add(
-                    line, part, TaxCategory.Of(part.RatePercent(), line.IsReverseCharged),
-                    DayOf(line.Time, zone));
-            }
-        }
-
-        return sums.Values;
-    }
-
     public async Task<InvoiceCharges[]> ReadAsync(
         Statement statement, IReadOnlyList<AgreedRebate> rebates, CancellationToken stop)
     {
@@ -87,7 +62,7 @@ internal sealed class InvoiceSums(
         ];
         await foreach (StatementLine line in statement.LinesAsync(stop))
         {
-            Add(line, null);
+            Add(line, null, statement.IsOutside);
             foreach ((Rebate agreed, RebateLines lines) in annexed)
             {
                 Add(lines.Add(line), agreed);
@@ -133,7 +108,18 @@ internal sealed class InvoiceSums(
         }
     }
 
-    private void Add(StatementLine? line, Rebate? rebate)
+    private PaymentReference? FindReference(InvoiceKey key, StatementLine line, Rebate? rebate)
+    {
+        if (key.IsOutside)
+        {
+            return PaymentReference.OfOutside(
+                network, line.Period!.Value, company, key.Buyer, key.Currency);
+        }
+
+        return rebate is null ? null : PaymentReference.OfRebate(network, rebate, key.Currency);
+    }
+
+    private void Add(StatementLine? line, Rebate? rebate, bool isOutside = false)
     {
         if (line is null || line.Seller == line.Buyer)
         {
@@ -142,14 +128,12 @@ internal sealed class InvoiceSums(
 
         foreach (TaxPart part in line.Taxes.Where(x => rebate is not null || x.Total.Amount != 0))
         {
-            InvoiceKey key = KeyOf(line, part, rebate is not null);
+            InvoiceKey key = KeyOf(line, part, rebate is not null) with { IsOutside = isOutside };
             if (!_sums.TryGetValue(key, out InvoiceCharges? sum))
             {
                 _sums[key] = sum = new(key, line.Seller == company ? spool : null)
                 {
-                    Reference = rebate is null
-                        ? null
-                        : PaymentReference.OfRebate(network, rebate, key.Currency).ToString(),
+                    Reference = FindReference(key, line, rebate)?.ToString(),
                 };
             }
 

@@ -44,14 +44,7 @@ public sealed record InvoiceSource(
     /// open.</summary>
     public IReadOnlyList<IssuedCredit> Credits { get; init; } = [];
 
-    /// <summary>Reads the closed period's sales to eMSPs outside the network.</summary>
-    public Func<CancellationToken, Task<IEnumerable<StatementLine>>> ReadOutsideAsync
-    {
-        get;
-        init;
-    } = _ => Task.FromResult<IEnumerable<StatementLine>>([]);
-
-    /// <summary>How long after the period's end those eMSPs must pay.</summary>
+    /// <summary>How long after the month's end an eMSP outside the network must pay.</summary>
     public long? OutsidePaymentMs { get; init; }
 
     /// <summary>The network's rules. Without them, invoices state no deadlines.</summary>
@@ -133,14 +126,6 @@ public sealed class PeriodInvoices(
                 $"O período {source.Period} não tem uma fatura emitida {number} para substituir."]);
         using Spool spool = archive.CreateSpool();
         (Plan plan, Invoice[] all) = await PlanDraftsAsync(issued, spool, stop);
-        if (old.Outside && !all.Any(each =>
-            each.Charges.Key.Matches(old) && each.Charges.Total == old.Amounts.Total))
-        {
-            throw UserException.Failed(messages[
-                $"This node no longer has all charges of invoice {number}, as after a restore.",
-                $"Este nó não tem mais todas as cobranças da fatura {number}."]);
-        }
-
         Invoice draft = all.FirstOrDefault(each => each.Charges.Key.Matches(old))
             ?? throw UserException.Failed(messages[
                 $"This node has not fetched the rebate of {number} from its partner again yet.",
@@ -285,8 +270,6 @@ public sealed class PeriodInvoices(
         ILookup<bool, InvoiceCharges> isSale =
             (isClosed ? await sums.ReadAsync(statement, source.Rebates, stop) : [])
             .Concat(sums.SumCredits(source.Credits))
-            .Concat(
-                isClosed ? sums.SumOutside(await source.ReadOutsideAsync(stop), period.Number) : [])
             .ToLookup(each => each.Key.Seller == statement.Company);
         Invoice[] all =
         [
@@ -296,6 +279,8 @@ public sealed class PeriodInvoices(
                 PayBy =
                     LastDay(each.Key.IsOutside ? source.OutsidePaymentMs : source.Rules?.PaymentMs),
                 PayTo = each.Key.IsOutside ? DescribeAccount(accounts, each.Key) : null,
+                MayDifferFromCdrs = each.Key.IsOutside
+                    && source.MayLackInvoices(period with { Until = period.From }),
             }),
         ];
         RequireSame(issued, all);
@@ -349,7 +334,7 @@ public sealed class PeriodInvoices(
     /// </summary>
     private void RequireSame(InvoiceAnswer[] issued, Invoice[] all)
     {
-        if (issued.Where(old => (old.Cancels ?? old.Replaces) is null && !old.Rebate && !old.Outside)
+        if (issued.Where(old => (old.Cancels ?? old.Replaces) is null && !old.Rebate)
             .FirstOrDefault(old => !all.Any(each => each.Number == old.Number
                 && each.Charges.Key.Matches(old) && each.Charges.Total == old.Amounts.Total))
             is { Number: var number })

@@ -36,7 +36,6 @@ public sealed class Statement
     // Includes the lines outside the date range, to compare with the ledger.
     private readonly Dictionary<(int Period, Currency Currency), long> _positions = [];
     private bool _lacksHistory;
-    private bool _isOutside;
 
     private Statement(
         Func<long?, CancellationToken, Task<StatementPage>> read, StatementPage first,
@@ -58,6 +57,10 @@ public sealed class Statement
 
     public DateRange Range { get; }
 
+    /// <summary>Whether it has the sales to eMSPs outside the network, which are not netted.
+    /// </summary>
+    public bool IsOutside { get; private init; }
+
     /// <summary>The size of the log at the end of the period; null if it was pruned.</summary>
     public long? HeadSize => _first.Head?.Size;
 
@@ -75,7 +78,7 @@ public sealed class Statement
     public PartnerTotals Partners { get; }
 
     /// <summary>Whether the statement is one whole period whose payments are fixed.</summary>
-    public bool HasAdvice => !_isOutside
+    public bool HasAdvice => !IsOutside
         && Range.IsAll && !SpansPeriods && Period.State is PeriodState.Closed or PeriodState.Final;
 
     /// <param name="read">Gets the page before a log index.</param>
@@ -96,23 +99,12 @@ public sealed class Statement
         CancellationToken stop) => new(read, await read(null, stop), range);
 
     /// <summary>Opens the statement of the sales to eMSPs outside the network.</summary>
-    /// <param name="company">The seller.</param>
-    /// <param name="period">The period.</param>
-    /// <param name="totals">What the lines must add up to in each currency.</param>
-    /// <param name="lines">The lines.</param>
-    /// <param name="range">Selects among them.</param>
     public static Statement OfOutside(
-        CompanyId company, Period period, IEnumerable<Money> totals,
-        IEnumerable<StatementLine> lines, DateRange range)
+        CompanyId company, Period month, IEnumerable<StatementLine> lines, DateRange range)
     {
-        Period own = period with
-        {
-            Positions = [.. totals.Select(each => new Position(company, each))],
-            Payments = [],
-        };
         StatementPage page =
-            new(new(company.Value, own, null, null, [], [], Complete: true, null), lines);
-        return new((_, _) => Task.FromResult(page), page, range) { _isOutside = true };
+            new(new(company.Value, month, null, null, [], [], Complete: true, null), lines);
+        return new((_, _) => Task.FromResult(page), page, range) { IsOutside = true };
     }
 
     /// <summary>Reads the lines. Call it only once, because it adds up the totals.</summary>

@@ -38,8 +38,11 @@ internal static class RequestParties
 
     /// <summary>A token of OCPI 2.1.1 has no party, but an eMI3 contract ID starts with it.
     /// </summary>
-    public static OcpiParty? OfContract(JsonObject token) => OcpiParty.From(string.Concat(
-        (OcpiJson.TextOf(token, "contract_id") ?? "").Where(char.IsAsciiLetterOrDigit).Take(5)));
+    public static OcpiParty? OfContract(JsonObject token) =>
+        string.Concat((OcpiJson.TextOf(token, "contract_id") ?? "").Where(char.IsLetterOrDigit))
+            is { Length: >= 11 and <= 15 } contract
+            ? OcpiParty.From(contract[..5])
+            : null;
 
     /// <summary>
     /// Returns the party that a request acts for. The path and the body decide, because many

@@ -20,6 +20,7 @@ internal sealed class BackendTokens : IDisposable
     private readonly ConcurrentQueue<Pushed> _pushed = [];
     private readonly SemaphoreSlim _writing = new(1);
     private readonly SemaphoreSlim _patching = new(1);
+    private readonly SemaphoreSlim _patchingOutside = new(1);
     private readonly OcpiContext _context;
     private readonly OutsideParties _outside;
 
@@ -101,6 +102,7 @@ internal sealed class BackendTokens : IDisposable
     {
         _writing.Dispose();
         _patching.Dispose();
+        _patchingOutside.Dispose();
     }
 
     private static OcpiProblem? ProblemOf(BackendToken token, StoredToken result) => result switch
@@ -129,8 +131,9 @@ internal sealed class BackendTokens : IDisposable
 
     private async Task<OcpiReply> PatchAsync(OcpiRequest request, CancellationToken ct)
     {
-        // Two patches of one token must not undo each other.
-        await _patching.WaitAsync(ct);
+        // Two patches of one token must not undo each other. A hub's do not delay a backend's.
+        SemaphoreSlim turn = request.Partner.Connection.IsOutside ? _patchingOutside : _patching;
+        await turn.WaitAsync(ct);
         try
         {
             if (Find(request) is not { } stored)
@@ -147,7 +150,7 @@ internal sealed class BackendTokens : IDisposable
         }
         finally
         {
-            _patching.Release();
+            turn.Release();
         }
     }
 

@@ -37,11 +37,10 @@ internal sealed class EmspModule : OcpiModule, IDisposable
         Commands = new BackendCommands(context);
         new SessionCommands(context, directory, emsp, _tokens, cards.Cards).AddTo(Commands);
         _partners = new RoamingPartners(context, emsp, _tokens);
-        TokenAuthorizer authorizer = new(context, _tokens);
+        TokenAuthorizer authorizer = new(context, _tokens, IsAccepted);
         emsp.Backends.Ask = authorizer.AskAsync;
         cards.Outside.IsAccepted = IsAccepted;
-        cards.Outside.Discover = (id, evses, ct) =>
-            authorizer.DiscoverAsync(id, evses, IsAccepted, ct);
+        cards.Outside.Discover = authorizer.DiscoverAsync;
 
         bool IsAccepted(string connection, string party) =>
             emsp.Outside.Find(connection, OcpiParty.Parse(party).Company) is { IsOn: true };

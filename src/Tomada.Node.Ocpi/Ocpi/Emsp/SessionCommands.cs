@@ -54,7 +54,8 @@ internal sealed class SessionCommands(
             return CommandReply.Rejected("The token belongs to another party.");
         }
 
-        if (use.Payer is not null && cards.Find(use.Uid)?.Home == use.Payer)
+        if (use.Payer is not null && cards.Find(use.Uid) is { IsOutside: false } listed
+            && (use.Type == "RFID" || listed.Home == use.Payer))
         {
             return CommandReply.Rejected("The card belongs to a member. Start it in the network.");
         }

@@ -1,16 +1,19 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
+using Tomada.Charging;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Emsp;
 
 /// <summary>Asks a backend in real time whether one of its cards may charge.</summary>
-internal sealed class TokenAuthorizer(OcpiContext context, BackendTokens tokens)
+internal sealed class TokenAuthorizer(
+    OcpiContext context, BackendTokens tokens, Func<string, string, bool> isAccepted)
 {
     public const string FailingProblem = "authorize-failed";
 
@@ -26,8 +29,7 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendTokens tokens)
 
     /// <inheritdoc cref="ICards.DiscoverAsync"/>
     public async Task DiscoverAsync(
-        string cardId, IReadOnlyList<EvseId> evses, Func<string, string, bool> isAccepted,
-        CancellationToken ct)
+        string cardId, IReadOnlyList<EvseId> evses, CancellationToken ct)
     {
         foreach (var old in _discovered.Where(each => !IsFresh(each.Value.At)))
         {
@@ -76,24 +78,38 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendTokens tokens)
             return new BackendVerdict(listed, VoucherIssuer.CardInvalid);
         }
 
-        if (stored.Whitelist == TokenWhitelist.Always)
+        if (stored.IsOutside && !isAccepted(stored.Connection, stored.Party))
         {
-            return new BackendVerdict(listed);
+            return new BackendVerdict(listed, OutsideParty.NotEnabled);
         }
 
+        return stored.Whitelist == TokenWhitelist.Always
+            ? new BackendVerdict(listed)
+            : await AuthorizeAsync(partner, token, stored, listed, evses, ct);
+    }
+
+    private async Task<BackendVerdict> AuthorizeAsync(
+        OcpiPartner partner, long token, BackendToken stored, BackendUse listed,
+        IReadOnlyList<EvseId> evses, CancellationToken ct)
+    {
         OcpiResponse response =
             _discovered.TryRemove((token, evses[0]), out var known) && IsFresh(known.At)
                 ? known.Answer
                 : await partner.SendAsync(CallOf(partner, listed, evses[0]), ct);
 
         // A card that was learned from a tap can have another contract or eMSP by now.
-        if (stored is { IsOutside: true, UpdatedAt: 0 }
-            && ReadToken(partner, response, stored.Uid) is { } present
-            && (present.Party == stored.Party || partner.Connection.IsGireve))
+        BackendToken? present = stored.IsLearned ? ReadToken(partner, response, stored.Uid) : null;
+        if (stored.IsLearned && (response.IsNotFound || (present ?? stored).Party != stored.Party))
         {
-            listed = TokenJson.UseOf(present);
+            await Database.RunLongAsync(() =>
+            {
+                tokens.Cards.Miss([token], CardLimits.TokenMissesMax);
+                return true;
+            });
+            return new BackendVerdict(listed, "the card's provider has changed; present it again");
         }
 
+        listed = present is null ? listed : TokenJson.UseOf(present);
         BackendVerdict? verdict = Read(response, listed, evses);
         await (verdict is null ? NoteFailureAsync(partner, response) : NoteDecisionAsync(partner));
         if (verdict is not null)

@@ -92,9 +92,6 @@ internal sealed class TokenPulls
         bool isDoubtful = missing.Count > (pass!.Stored == 0
             ? 0
             : Math.Max(EmspModuleLimits.MissingTokensMax, (pass.Stored + missing.Count) / 10));
-
-        // Such a partner is asked about a card that its list lacks.
-        isDoubtful &= !run.Partner.Connection.AuthorizesUnknown;
         await MissAsync(isDoubtful ? gone : [.. gone, .. missing]);
         if (!isDoubtful)
         {
@@ -121,9 +118,11 @@ internal sealed class TokenPulls
         long after = 0;
         while (Cards.List(connection, after) is [.., var last] page)
         {
-            foreach ((long number, int misses) in page.Where(each => pass.Lacks(each.Number)))
+            foreach (var token in page.Where(each => pass.Lacks(each.Number)))
             {
-                (misses < CardLimits.TokenMissesMax ? missing : gone).Add(number);
+                // The next tap finds a learned token again.
+                bool isNeeded = token is { Misses: < CardLimits.TokenMissesMax, IsLearned: false };
+                (isNeeded ? missing : gone).Add(token.Number);
             }
 
             after = last.Number;

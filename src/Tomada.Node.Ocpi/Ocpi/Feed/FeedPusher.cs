@@ -187,7 +187,7 @@ internal sealed class FeedPusher
             // The hub has passed this price to everyone, so the parties' own prices follow it.
             await _context.Database.WriteAsync(db => plans.Keys.ToList().ForEach(party =>
                 _context.Outbox.Mark(
-                    db, connection.Name, PartyTariffKind, $"{party} {id}", OutboxPriority.Live)));
+                    db, connection.Name, PartyTariffKind, $"{party} {id}", OutboxPriority.Bulk)));
         }
 
         return body is null && response.IsNotFound ? null : response;

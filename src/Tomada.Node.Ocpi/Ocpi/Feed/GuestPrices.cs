@@ -36,9 +36,8 @@ internal static class GuestPrices
                 .Select(plan => WhyNot(plan, id, row.Content)).FirstOrDefault(x => x is not null)
                 is var (why, _))
         {
-            string text = provider.IsOutside
-                ? $"{why} Until then, the partner does not get that tariff."
-                : $"{why} Until then, guests cannot start where that tariff applies.";
+            string who = provider.IsOutside ? "its drivers" : "guests";
+            string text = $"{why} Until then, {who} cannot start where that tariff applies.";
             context.Problems.Raise(
                 db, new(provider.Name, Problem, id.ToString(), text) { IsAboutMoney = true });
             return;

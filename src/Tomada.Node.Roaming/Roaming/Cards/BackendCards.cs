@@ -32,6 +32,9 @@ internal sealed record BackendToken(
     /// </summary>
     public bool IsOutside { get; init; }
 
+    /// <summary>Whether it came with the response to a tap, and not from a list.</summary>
+    public bool IsLearned => IsOutside && UpdatedAt == 0;
+
     public override string ToString() => $"a token of {Party}";
 }
 
@@ -100,11 +103,12 @@ internal sealed class BackendCards(
 
     /// <summary>Returns the next tokens of a connection, each with the number of complete pulls in
     /// a row that did not contain it.</summary>
-    public List<(long Number, int Misses)> List(string connection, long after) =>
+    public List<(long Number, int Misses, bool IsLearned)> List(string connection, long after) =>
         database.Read(db => db.Select(
-            $"SELECT number, misses FROM tokens WHERE {OfConnection} AND number > ?2 "
-                + "ORDER BY number LIMIT ?3",
-            row => (row.GetInt64(0), row.GetInt32(1)), connection, after, CardLimits.PageCardsMax));
+            "SELECT number, misses, updated_at = 0 AND outside_id IS NOT NULL FROM tokens "
+                + $"WHERE {OfConnection} AND number > ?2 ORDER BY number LIMIT ?3",
+            row => (row.GetInt64(0), row.GetInt32(1), row.GetBoolean(2)),
+            connection, after, CardLimits.PageCardsMax));
 
     /// <summary>Counts complete pulls that did not contain these tokens. That first removes their
     /// cards, and erases the tokens once no late session can need them.</summary>

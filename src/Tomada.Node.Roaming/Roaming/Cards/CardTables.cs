@@ -146,9 +146,10 @@ internal static class CardTables
     private const string OutsideTokens =
         """
         -- The token of an eMSP outside the network has no card. outside_id is the normalized ID by
-        -- which a reader finds it.
+        -- which a reader finds it, and outside_blocked_at is when the node learned of its block.
         ALTER TABLE token_sources ADD COLUMN is_outside INTEGER NOT NULL DEFAULT 0;
         ALTER TABLE tokens ADD COLUMN outside_id TEXT;
+        ALTER TABLE tokens ADD COLUMN outside_blocked_at INTEGER;
         CREATE INDEX tokens_outside ON tokens (outside_id) WHERE outside_id IS NOT NULL;
         """;
 

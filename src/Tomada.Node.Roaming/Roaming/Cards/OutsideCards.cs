@@ -23,7 +23,7 @@ internal sealed class OutsideCards(CompanyId self, CardAliases aliases)
 
     public static OwnCard? Resolve(SqliteConnection db, long number, long check) => db.Select(
         """
-        SELECT outside_id, whitelist, iif(is_valid, NULL, updated_at) FROM tokens
+        SELECT outside_id, whitelist, iif(is_valid, NULL, ifnull(outside_blocked_at, 0)) FROM tokens
         WHERE number = ?1 AND outside_id IS NOT NULL
         """,
         row => CheckOf(row.GetString(0)) != check ? null : new OwnCard(
@@ -34,21 +34,22 @@ internal sealed class OutsideCards(CompanyId self, CardAliases aliases)
     /// <summary>Finds the oldest token with an ID, and prefers one that can charge.</summary>
     public ListedCard? Find(SqliteConnection db, string id) => db.Select(
         """
-        SELECT t.number, is_valid, whitelist, connection, party
+        SELECT t.number, is_valid, whitelist, connection, party, updated_at
         FROM tokens t CROSS JOIN token_sources s ON s.number = source
         WHERE outside_id = ?1 AND misses < ?2 ORDER BY t.number
         """,
         row => (
             Card: new ListedCard(
                 self, AliasOf(row.GetInt64(0), id), row.GetBoolean(1),
-                WhitelistOf(row.GetInt32(2)), IsListFresh: true, IsOutside: true),
+                WhitelistOf(row.GetInt32(2)), IsListFresh: false, IsOutside: true),
             Connection: row.GetString(3),
-            Party: row.GetString(4)),
+            Party: row.GetString(4),
+            UpdatedAt: row.GetInt64(5)),
         id, CardLimits.TokenMissesMax)
-        .GroupBy(each => (each.Party, IsOn: IsAccepted(each.Connection, each.Party)), x => x.Card)
+        .GroupBy(each => (each.Party, IsOn: IsAccepted(each.Connection, each.Party)))
 
-        // A block counts, whichever of the party's connections brings it first.
-        .Select(same => (same.Key.IsOn, Card: same.MinBy(each => each.IsValid)!))
+        // A party can send one token through a hub and directly. The newer version counts.
+        .Select(same => (same.Key.IsOn, Card: same.MaxBy(each => each.UpdatedAt).Card))
         .OrderByDescending(each => (each.IsOn, each.Card.IsValid))
         .Select(each => each.Card)
         .FirstOrDefault();

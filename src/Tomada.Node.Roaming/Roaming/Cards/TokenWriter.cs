@@ -82,6 +82,8 @@ internal sealed class TokenWriter(
 
         if (known is { IsValid: true } && !token.IsValid)
         {
+            db.Execute(
+                "UPDATE tokens SET outside_blocked_at = ?2 WHERE number = ?1", known.Number, now);
             blocked.Add(OutsideCards.FirstNumber + known.Number);
         }
 

@@ -9,6 +9,6 @@ public static class OutsideLimits
     /// <summary>The share of a party's limit, in percent, from which staff are notified.</summary>
     public const int NoticePercent = 80;
 
-    /// <summary>How long after the end of a period a party must pay its invoice.</summary>
+    /// <summary>How long after the end of a month a party must pay its invoice.</summary>
     public static TimeSpan PayWithin { get; } = TimeSpan.FromDays(30);
 }

@@ -9,14 +9,14 @@ namespace Tomada.Node.Roaming.Emsp;
 
 /// <summary>A sale to an eMSP outside the network, or the credit of a whole sale.</summary>
 /// <param name="Number">Its place in the order of booking.</param>
-/// <param name="Period">The settlement period whose invoice has it.</param>
+/// <param name="Period">The month whose invoice has it, such as 202701.</param>
 /// <param name="Corrects">For a credit, the period of the sale.</param>
 /// <param name="Sale">The sale.</param>
 internal sealed record OutsideLine(long Number, int Period, int? Corrects, OutsideSale Sale);
 
 /// <summary>The sum of a party's lines in one period and currency.</summary>
 /// <param name="Party">The party.</param>
-/// <param name="Period">The settlement period.</param>
+/// <param name="Period">The month, such as 202701.</param>
 /// <param name="Total">The sum. It is negative if the credits exceed the sales.</param>
 /// <param name="Paid">The part of it that is settled.</param>
 /// <param name="ClosedAt">The period's end; null while it can get more lines.</param>
@@ -55,6 +55,18 @@ internal sealed class OutsideLineRows(SqliteConnection db)
     /// <summary>Returns the last period that gets no more lines, or 0.</summary>
     public int FindClosed() => (int)db.Number("SELECT ifnull(max(period), 0) FROM outside_periods");
 
+    /// <summary>Returns whether the company sells or has sold to any outside eMSP.</summary>
+    public bool IsUsed() => 1 == db.Number(
+        "SELECT EXISTS (SELECT 1 FROM outside_parties) OR EXISTS (SELECT 1 FROM outside_debts)");
+
+    /// <summary>Lists the closed months that had lines, the newest first.</summary>
+    public int[] ListClosed() =>
+    [
+        .. db.Select(
+            "SELECT DISTINCT period FROM outside_debts WHERE closed_ms IS NOT NULL ORDER BY 1 DESC",
+            row => row.GetInt32(0)),
+    ];
+
     /// <summary>Closes a period and all before it.</summary>
     public int Close(int period, Timestamp end) =>
         db.Execute("INSERT OR IGNORE INTO outside_periods VALUES (?1)", period) + db.Execute(
@@ -82,7 +94,7 @@ internal sealed class OutsideLineRows(SqliteConnection db)
         }
 
         int closed = FindClosed();
-        period = Math.Max(Math.Max(period, closed + 1), last?.Period ?? 0);
+        period = Math.Max(Math.Max(period, MonthAfter(closed)), last?.Period ?? 0);
         if (live?.Period > closed)
         {
             db.Execute("DELETE FROM outside_lines WHERE number = ?1", live.Number);
@@ -117,6 +129,8 @@ internal sealed class OutsideLineRows(SqliteConnection db)
     public int SetPaid(OutsideDebt debt, long paid) => db.Execute(
         "UPDATE outside_debts SET paid = ?4 WHERE party = ?1 AND currency = ?2 AND period = ?3",
         debt.Party.Value, debt.Total.Currency.Code, debt.Period, paid);
+
+    private static int MonthAfter(int month) => month % 100 == 12 ? month + 89 : month + 1;
 
     private static string KeyOf(int period, int? corrects) =>
         FormattableString.Invariant($"{period} {corrects}");

@@ -71,6 +71,11 @@ internal sealed class PaymentRequests(
             return s_waiting;
         }
 
+        if (card is { IsOutside: true } && !IsEnabled(token?.Use, request.Period.From))
+        {
+            return new(null, null, OutsideParty.NotEnabled);
+        }
+
         WaitingRequest waiting = known is { Card: not null } or { Driver: not null }
             ? new(id, request, known.Card, known.Driver, known.Backend)
             : new(
@@ -129,6 +134,9 @@ internal sealed class PaymentRequests(
             ? $"its amount {request.Amount} or its tariff is invalid"
             : null;
     }
+
+    private bool IsEnabled(BackendUse? use, Timestamp start) => use is { Payer: { } payer }
+        && store.Read(rows => rows.Parties.Find(use.Connection, payer))?.PaysFor(start) == true;
 
     private bool IsWithdrawn(Entry entry) =>
         wall.GetElapsedTime(entry.HeardAt) > EmspLimits.RequestKept;

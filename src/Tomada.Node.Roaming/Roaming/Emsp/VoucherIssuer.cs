@@ -263,6 +263,16 @@ internal sealed class VoucherIssuer(
 
         HashSet<Digest> above =
             VoucherTariffs.AboveCeiling(state, rows, evses, request.StartedAt, plan, plans.Agreed);
+        if (request.Backend?.Payer is not null)
+        {
+            // An outside eMSP never got a tariff that cannot show its plan.
+            above.UnionWith(
+                from tariff in tariffs
+                let rule = plan.RuleAt(evses[0].Evse, tariff.Currency)
+                where new GuestTariff(rule, tariff).FindFault() is not null
+                select tariff.Hash());
+        }
+
         TariffContent[] allowed = [.. tariffs.Where(each => !above.Contains(each.Hash()))];
         if (request.StartedAt is null)
         {

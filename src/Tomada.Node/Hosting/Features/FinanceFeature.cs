@@ -71,11 +71,16 @@ internal static class FinanceFeature
 
     private static InvoiceWatch StartInvoiceWatch(IServiceProvider node)
     {
-        InvoiceWatch watch =
-            new(ActivatorUtilities.CreateInstance<InvoiceEndpoints>(node).ListNewestAsync);
+        InvoiceEndpoints invoices = node.GetRequiredService<InvoiceEndpoints>();
+        Watch(node, "partner invoice drafts", new(invoices.ListNewestOutsideAsync));
+        return Watch(node, "invoice drafts", new(invoices.ListNewestAsync));
+    }
+
+    private static InvoiceWatch Watch(IServiceProvider node, string name, InvoiceWatch watch)
+    {
         TimeSpan period = HealthLimits.InvoicesPeriod;
         node.GetRequiredService<Supervisor>()
-            .Add(Worker.Every("invoice drafts", period, watch.RefreshAsync, new(period, period)));
+            .Add(Worker.Every(name, period, watch.RefreshAsync, new(period, period)));
         node.GetRequiredService<HealthSources>().Add(watch.CheckHealth);
         return watch;
     }
