@@ -34,7 +34,7 @@ internal sealed class InvoiceWatch(Func<CancellationToken, Task<InvoiceListAnswe
         where each is { IssuedOn: null, Problems: [] } or { IssuedOn: null, Outside: true }
         group each.Amounts.Total.Amount by each.Amounts.Total.Currency into drafts
         let total = new Money(drafts.Sum(), drafts.Key)
-        let page = list.Items[0].Outside ? OutsideAccounts.Page : "finance/invoices"
+        let page = list.Items[0].Outside ? "finance/partners/invoices" : "finance/invoices"
         select new HealthFinding(
             HealthCodes.PaymentUnconfirmed, $"invoices/{list.Period}/{drafts.Key}",
             $"Your invoices of period {list.Period} for {total} are not issued yet. Issue them "

@@ -20,7 +20,7 @@ namespace Tomada.Node.Control;
 /// </summary>
 internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, DriverBills bills)
 {
-    public const string Page = "finance/partners";
+    private const string Page = "finance/partners";
 
     private volatile HealthFinding[] _duties = [];
 
@@ -145,13 +145,13 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
             ? Describe(
                 "remindPartner", debt.Unpaid,
                 $"The roaming partner {debt.Party} has not paid {debt.Unpaid} of period "
-                    + $"{debt.Period}. Import your bank statement, or remind it.")
+                    + $"{debt.Period}. Import your bank statement, or send it the invoice again.")
             : null;
 
         HealthFinding Describe(string action, Money amount, string text) =>
             new(HealthCodes.PaymentUnconfirmed, $"{ReferenceOf(debt)}", text)
             {
-                Duty = new(action, Page, debt.Party, amount, debt.Due),
+                Duty = new(action, Page + "/payments", debt.Party, amount, debt.Due),
             };
     }
 

@@ -30,7 +30,7 @@ internal sealed class OutsidePayers : IDisposable
         _context = new OcpiContext(
             OcpiDatabase.Open(node.Folder, OcpiModules.Tables), node.Ledger, node.Tasks, log);
         _tokens = new BackendTokens(_context, node.Cards.Backend, node.Emsp.Outside);
-        node.Emsp.Backends.Ask = new TokenAuthorizer(_context, _tokens).AskAsync;
+        node.Emsp.Backends.Ask = new TokenAuthorizer(_context, _tokens, (_, _) => true).AskAsync;
         _bills = new DriverBills(node.Ledger, node.Emsp.Bills, ReadSources);
         node.Tasks.Add(_bills.CreateWorker());
     }
@@ -73,7 +73,9 @@ internal sealed class OutsidePayers : IDisposable
     {
         BillStore store = _node.Emsp.Bills;
         List<OutsideSale> sales = [];
-        foreach (OutsideLine line in Enumerable.Range(0, _node.Ledger.State().OpenPeriodNumber + 1)
+        IEnumerable<int> months =
+            store.Read(rows => rows.Outside.ListClosed()).Order().Append(_bills.Current.Number);
+        foreach (OutsideLine line in months
             .SelectMany(period => store.Read(rows => rows.Outside.List(period, 0, int.MaxValue))))
         {
             if (line.Corrects is null)

@@ -2,6 +2,7 @@ using CsCheck;
 using Microsoft.Data.Sqlite;
 using Tomada.Charging;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sessions;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
@@ -28,31 +29,32 @@ public sealed class OutsideLineTests
         OutsideLineRows rows = new(db);
         Dictionary<(LegId, CompanyId), long> owed = [];
         int closed = 0;
+        rows.Close(Month(closed), new Timestamp(1_000));
         foreach ((int number, int party, int kwh, int ahead) in steps)
         {
             string frozen = Describe(rows, closed);
             if (number == 0)
             {
-                rows.Close(closed + 1, new Timestamp(1_000));
+                rows.Close(Month(closed + 1), new Timestamp(1_000));
                 Assert.Equal(frozen, Describe(rows, closed++));
                 continue;
             }
 
             LegId leg = new(new TripId(Digest.Of([1])), number);
             OutsideSale? sale = kwh < 0 ? null : Sell(leg, s_parties[party], kwh);
-            rows.Book(leg, sale, closed + ahead);
+            rows.Book(leg, sale, Month(closed + ahead));
             owed[(leg, s_parties[party])] = 220 * Math.Max(0, kwh);
             owed[(leg, s_parties[1 - party])] = 0;
             Assert.Equal(frozen, Describe(rows, closed));
 
             string booked = Describe(rows, closed + 2);
-            rows.Book(leg, sale, closed + 2);
+            rows.Book(leg, sale, Month(closed + 2));
             Assert.Equal(booked, Describe(rows, closed + 2));
 
             List<OutsideLine> lines = Read(rows, closed + 2);
             Assert.All(owed, each => Assert.Equal(
                 each.Value, lines.Where(x => (x.Sale.Leg, x.Sale.Party) == each.Key).Sum(Amount)));
-            AssertDebts(rows, lines, closed);
+            AssertDebts(rows, lines, Month(closed));
         }
     }
 
@@ -77,11 +79,13 @@ public sealed class OutsideLineTests
         return new(leg, party, EmspNode.Evse, new Timestamp(500), [part], IsReverseCharged: false);
     }
 
+    private static int Month(int index) => BillMonth.Parse("2026-10").Plus(index).Number;
+
     private static long Amount(OutsideLine line) =>
         line.Sale.Sum.Total.Amount * (line.Corrects is null ? 1 : -1);
 
     private static List<OutsideLine> Read(OutsideLineRows rows, int lastPeriod) =>
-        [.. Enumerable.Range(0, lastPeriod + 1).SelectMany(each => rows.List(each, 0, 100))];
+        [.. Enumerable.Range(0, lastPeriod + 1).SelectMany(x => rows.List(Month(x), 0, 100))];
 
     private static string Describe(OutsideLineRows rows, int lastPeriod) => string.Join(
         '\n',

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Sessions;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 
@@ -83,13 +84,17 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
 
     [Fact]
     [FullCheck]
-    public async Task Each_party_is_invoiced_its_CDRs_and_gets_a_late_credit_in_the_next_period()
+    public async Task Each_party_is_invoiced_its_CDRs_and_gets_a_late_credit_in_the_next_month()
     {
         ScriptedHub hub = await StartAsync();
         await File.WriteAllTextAsync(
             Path.Combine(Own.DataDirectory, "accounts.json"), Accounts, Stop);
         await AssignPlansAsync(hub);
         await _world.SetAsync(new(hub.Name, [Abc, Xyz], Enabled: true, Limit: Brl(792)));
+
+        // With this month closed, it does not matter if it ends during the test.
+        BillMonth month = BillMonth.Of(Own.State, Own.Ledger.Now()).Plus(1);
+        Assert.Empty(await InvoiceAsync(month.Plus(-1)));
 
         HubRequest first = await _world.ChargeAsync(hub, AbcCard, 100);
         string firstId = $"{Own.Cpo.Store.FindLatest(PartnerWorld.Evse)!.Id}";
@@ -102,8 +107,8 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         Assert.Equal([(3m, 3.3m), (4.2m, 4.62m), (1m, 1.1m)], cdrs.Select(Cost));
         Assert.Equal([30m, 30m, 10m], cdrs.Select(each => PerKwh(each.Body!["tariffs"]![0])));
 
-        Assert.Equal("de-xyz 100 10 110, fr-abc 720 72 792", await CloseAndInvoiceAsync(1));
-        string statement = await _world.ControlAsync("statements/1/file?outside=true");
+        Assert.Equal("de-xyz 100 10 110, fr-abc 720 72 792", await InvoiceAsync(month));
+        string statement = await _world.ControlAsync($"statements/{month.Number}/file");
         Assert.Contains(",340,8.20,0.82,9.02,BRL,", statement);
         Assert.All(cdrs, each => Assert.Contains(each.Body.Text("session_id")!, statement));
         Assert.DoesNotContain("fr-abc", await _world.ControlAsync("statements/1/file"));
@@ -122,8 +127,8 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         await _world.WaitForDebtAsync(Abc, 165 - 330);
         await _world.WaitForDebtAsync(Xyz, 110 + 120);
 
-        Assert.Equal("de-xyz 120 0 120, fr-abc -150 -15 -165", await CloseAndInvoiceAsync(2));
-        Assert.Equal(statement, await _world.ControlAsync("statements/1/file?outside=true"));
+        Assert.Equal("de-xyz 120 0 120, fr-abc -150 -15 -165", await InvoiceAsync(month.Plus(1)));
+        Assert.Equal(statement, await _world.ControlAsync($"statements/{month.Number}/file"));
         LegId leg = Own.Cpo.Store.FindLatest(PartnerWorld.Evse)!.Voucher!.Leg;
         Assert.Null(Own.Emsp.Bills.Read(rows => rows.FindLast(leg)));
     }
@@ -330,12 +335,10 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
     }
 
     /// <summary>Returns each invoice's buyer, net amount, tax and total.</summary>
-    private async Task<string> CloseAndInvoiceAsync(int period)
+    private async Task<string> InvoiceAsync(BillMonth month)
     {
-        await Own.SubmitAsync(new ClosePeriod(period));
-        await Eventually.UntilAsync(() => Own.State.OpenPeriodNumber > period);
-        await Eventually.UntilAsync(async () =>
-            (await _world.ReadAsync<InvoiceListAnswer>($"invoices/{period}")).Items.Length > 0);
+        int period = month.Number;
+        await Own.Emsp.Bills.WriteAsync(rows => rows.Outside.Close(period, Own.Ledger.Now()), Stop);
         InvoiceAnswer[] invoices =
             (await _world.ReadAsync<InvoiceListAnswer>($"invoices/{period}/issued", "{}")).Items;
         Assert.All(invoices, each => Assert.True(

@@ -49,6 +49,7 @@ public partial class LimitReferenceTests
         ("Signed meter values", "Node.Roaming", "SignedValueLimits"),
         ("Drivers and chargers in the staff app", "Node", "SetupLimits"),
         ("Imports in the staff app", "Node.Ocpi", "UploadLimits"),
+        ("Roaming partners", "Node.Roaming", "OutsideLimits"),
         ("Session list", "Node.Roaming", "SessionHistoryLimits"),
         ("Statements and reconciliation", "Settlement", "StatementLimits"),
         ("Statements in disputes", "Node.Roaming", "DisputeLimits"),

@@ -123,7 +123,7 @@ internal sealed class BackendCommands
             return Respond(CommandReply.Rejected("Too many commands are in progress. Try again."));
         }
 
-        string key = name + KeyOf(request);
+        string key = name + request.Sender + KeyOf(request);
         TaskCompletionSource<CommandReply> first =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
         if (_open.GetOrAdd(key, first.Task) is var open && open != first.Task)

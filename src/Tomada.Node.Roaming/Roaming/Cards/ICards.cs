@@ -22,9 +22,10 @@ internal enum Whitelist
 /// <param name="OfflineUntil">The wall time until which a fresh list allows it offline, or last
 /// did.</param>
 /// <param name="IsOutside">Whether it is the token of an eMSP outside the network.</param>
+/// <param name="IsPartyOff">Whether staff do not accept that eMSP.</param>
 internal sealed record ListedCard(
     CompanyId Home, string Alias, bool IsValid, Whitelist Whitelist, bool IsListFresh,
-    DateTimeOffset? OfflineUntil = null, bool IsOutside = false);
+    DateTimeOffset? OfflineUntil = null, bool IsOutside = false, bool IsPartyOff = false);
 
 /// <summary>One of the company's own cards, as seen by one CPO.</summary>
 /// <param name="Number">The card's number in this node. It is safe to log.</param>

@@ -51,7 +51,7 @@ internal sealed class OutsideCards(CompanyId self, CardAliases aliases)
         // A party can send one token through a hub and directly. The newer version counts.
         .Select(same => (same.Key.IsOn, Card: same.MaxBy(each => each.UpdatedAt).Card))
         .OrderByDescending(each => (each.IsOn, each.Card.IsValid))
-        .Select(each => each.Card)
+        .Select(each => each.Card with { IsPartyOff = !each.IsOn })
         .FirstOrDefault();
 
     private static Whitelist WhitelistOf(int stored) =>

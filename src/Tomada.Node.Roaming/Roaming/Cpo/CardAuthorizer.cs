@@ -117,7 +117,7 @@ internal sealed class CardAuthorizer(
         return await AskAsync(card, grant, request.StartedAt, request.AdHoc, ct);
     }
 
-    /// <summary>Only a card that nobody has listed waits for the outside eMSPs.</summary>
+    /// <summary>Only a card that no accepted eMSP has listed waits for the outside ones.</summary>
     private async Task<ListedCard[]> MatchAsync(
         AuthorizeRequest request, CardReader reader, IReadOnlyList<EvseId> evses,
         CancellationToken ct)
@@ -128,7 +128,7 @@ internal sealed class CardAuthorizer(
             return Array.FindAll(found, each => !each.IsOutside);
         }
 
-        if (found.Length > 0 || evses.Count == 0)
+        if (!found.All(each => each.IsPartyOff) || evses.Count == 0)
         {
             return found;
         }
