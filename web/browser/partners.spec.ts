@@ -37,6 +37,25 @@ async function download(control: Locator): Promise<string> {
   return readFile(await file.path(), 'utf8');
 }
 
+/**
+ * Returns the name of a month that outlasts the test, and waits for the next one if necessary. The
+ * network is not simulated, so its clock runs in real time.
+ */
+async function waitForLastingMonth(company: Company): Promise<string> {
+  const { rules } = await ask(company, '/rules') as { rules: { periodTimeZone?: string } };
+  const names = new Intl.DateTimeFormat(
+    'en', { month: 'long', year: 'numeric', timeZone: rules.periodTimeZone ?? 'UTC' });
+  const nowMs = async () => Date.parse((await ask(company, '/status') as { ledgerNow: string }).ledgerNow);
+  const { timeout } = test.info();
+  const startMs = await nowMs();
+  const month = names.format(startMs + timeout);
+  if (month !== names.format(startMs)) {
+    test.setTimeout(2 * timeout);
+    await expect.poll(async () => names.format(await nowMs()), { timeout: 2 * timeout }).toBe(month);
+  }
+  return month;
+}
+
 async function prepare(company: Company): Promise<Charger> {
   const components = [{ type: 'ENERGY', priceMicros: 10_000_000, vatMicros: 200_000, stepSize: 1 }];
   await publishStation(company, 'PutOcpiTariff', {
@@ -115,12 +134,13 @@ async function charge(page: Page, charger: Charger, hub: Hub): Promise<void> {
     .toHaveAttribute('href', '#/ocpi/connections/hub?q=br-lua');
 }
 
-async function invoice(page: Page): Promise<void> {
-  await open(page, '#/finance');
-  await act(page, 'Close period');
-  await open(page, '#/finance/invoices');
+async function invoice(page: Page, month: string): Promise<void> {
+  await open(page, '#/finance/partners/invoices');
+  await expect(page.getByText('No month with sales is closed yet')).toBeVisible();
+  await act(page, 'Close the month now', (dialog) => expect(dialog).toContainText(month));
+  await expect(page.getByText('The current month is closed.')).toBeVisible();
   await act(page, 'Issue invoices', (dialog) => dialog.getByLabel('Language').selectOption('en'));
-  const invoices = page.getByRole('region', { name: 'Your invoices for period 1' }).getByRole('listitem');
+  const invoices = page.getByRole('region', { name: `Your invoices for ${month}` }).getByRole('listitem');
   await expect(invoices).toHaveText([/Issued on/, /Issued on/]);
   for (const { party, net, tax, total } of emsps) {
     const item = invoices.filter({ hasText: `Invoice to ${party}` });
@@ -130,31 +150,33 @@ async function invoice(page: Page): Promise<void> {
     expect(ubl).toContain(`<cbc:PayableAmount currencyID="BRL">${total}<`);
     expect(ubl).toContain('by transfer with the reference');
   }
+  await glance(page, 'the invoices of roaming partners');
 }
 
-async function getPaid(page: Page): Promise<void> {
+async function getPaid(page: Page, month: string): Promise<void> {
   await open(page, '#/finance/partners/payments');
   await act(row(page, 'br-sol'), 'Record payment', (dialog) => dialog.getByLabel('Amount').fill('1,00'));
   await act(row(page, 'br-lua'), 'Record payment');
   await expect(row(page, 'br-lua')).toContainText('Paid');
   await glance(page, 'the payments of roaming partners');
-  await page.getByRole('link', { name: 'eMSPs' }).click();
-  await expect(row(page, 'br-sol')).toContainText('R$0.80');
+  await row(page, 'br-sol').getByRole('link', { name: month }).click();
   await page.getByRole('combobox', { name: 'File' }).selectOption('Lines (CSV)');
   const lines = (await download(button(page, 'Download statement'))).split('\r\n');
   for (const { party, total } of emsps) {
     expect(lines.find((line) => line.includes(party))).toContain(`,${total},`);
   }
+  await page.getByRole('link', { name: 'eMSPs' }).click();
+  await expect(row(page, 'br-sol')).toContainText('R$0.80');
 }
 
 test('a company that is alone invoices two eMSPs behind a hub', async ({ page }) => {
   const folder = await mkdtemp(join(tmpdir(), 'tomada-partners-'));
-  // In a simulated network, staff close the periods.
-  const node = await initNode(folder, 'Aratu', 0, '--founders', '1', '--simulated');
+  const node = await initNode(folder, 'Aratu', 0, '--founders', '1');
   const hub = await startHub('br-hub', emsps);
   let charger: Charger | undefined;
   try {
     await node.start();
+    const month = await waitForLastingMonth(node.company);
     charger = await prepare(node.company);
     await page.goto((await ask(node.company, '/links', { roles: [] }) as { address: string }).address);
     await expect(page.getByRole('navigation', { name: 'Main navigation' })).toBeVisible();
@@ -163,8 +185,8 @@ test('a company that is alone invoices two eMSPs behind a hub', async ({ page })
     await enable(page);
     await enterDetails(page);
     await charge(page, charger, hub);
-    await invoice(page);
-    await getPaid(page);
+    await invoice(page, month);
+    await getPaid(page, month);
     expect(await ask(node.company, '/cdrs'), 'the ledger').toMatchObject({ items: [] });
   } finally {
     charger?.close();

@@ -22,18 +22,18 @@
   const tab = $derived(tabs.find((each) => each === $address.parts[1]) ?? 'month');
   const accounts = $derived(facts.accounts);
   const self = $derived(facts.signIn.company);
-  // Closing a period creates payments, so a new period loads them again.
-  const period = $derived(accounts?.period);
-  const outside = resource(async (signal) => (period ? control.get('/outside', signal) : null), 15_000);
+  const hasNetwork = $derived(accounts !== null);
+  const outside = resource(async (signal) => (hasNetwork ? control.get('/outside', signal) : null), 15_000);
   const payments = $derived(outside.data?.payments ?? []);
   const partners = $derived([...outside.data?.parties ?? [], ...payments].map((each) => each.party));
+  const hasPartners = $derived(partners.length > 0 || (outside.data?.months.length ?? 0) > 0);
   const unpaid = $derived(payments.filter((each) => each.state !== 'PAID'));
   const counts = $derived<Record<string, number | undefined>>({
     month: accounts?.open.filter((each) => paymentNeeds(each, self)).length,
     disputes: accounts?.disputes.filter((each) => disputeNeeds(each.dispute, self)).length,
     partners: unpaid.filter((each) => each.state === 'OVERDUE' || each.total.amount < 0).length,
   });
-  const items = $derived(tabs.filter((each) => each !== 'partners' || partners.length > 0).map((each) => ({
+  const items = $derived(tabs.filter((each) => each !== 'partners' || hasPartners).map((each) => ({
     href: `#/finance/${each}`, label: $t(`tab.${each}`), isCurrent: each === tab,
     count: counts[each] ?? 0,
   })));
@@ -48,12 +48,12 @@
   {:else if tab === 'partners'}
     <Loaded from={outside}>
       {#snippet children(all)}
-        {#if all}<Partners outside={all} lastClosed={(period ?? 1) - 1} changed={outside.refresh} />{/if}
+        {#if all}<Partners outside={all} changed={outside.refresh} />{/if}
       {/snippet}
     </Loaded>
   {:else if tab === 'agreements'}<Agreements {facts} />
   {:else if tab === 'disputes'}<Disputes {accounts} {self} />
   {:else if tab === 'penalties'}<SessionList fees />
   {:else if tab === 'limits'}<Limits {accounts} {facts} />
-  {:else}<MonthEnd {accounts} {self} hasPartners={partners.length > 0} partnerPayments={unpaid.length} />{/if}
+  {:else}<MonthEnd {accounts} {self} />{/if}
 {/if}

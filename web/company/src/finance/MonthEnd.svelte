@@ -18,14 +18,7 @@
   import { doneSteps } from './steps';
   import { openRebates, openTasks } from './tasks';
 
-  interface Props {
-    accounts: Accounts;
-    self: string;
-    hasPartners: boolean;
-    /** The number of unsettled payments of roaming partners. */
-    partnerPayments: number;
-  }
-  const { accounts, self, hasPartners, partnerPayments }: Props = $props();
+  const { accounts, self }: { accounts: Accounts; self: string } = $props();
 
   const steps = ['balances', 'invoices', 'pay', 'bank', 'payments', 'periods', 'drivers'] as const;
   const current = $derived(steps.find((each) => each === $address.parts[1]) ?? 'balances');
@@ -52,7 +45,7 @@
     drafts,
     // A held refund is no task yet, but it is still unpaid.
     toPay: Math.max(tasks.pay ?? 0, openRebates(rebates, self).pay.length),
-    unconfirmed: agreements.data ? own.length + rebates.length + partnerPayments : undefined,
+    unconfirmed: agreements.data ? own.length + rebates.length : undefined,
     bills: bills.data,
   }));
 </script>
@@ -87,18 +80,12 @@
       {#if step === current}
         <div class="stack content">
           <p class="soft">{$t(`step.${step}.hint`)}</p>
-          {#if hasPartners && (step === 'balances' || step === 'periods')}
-            <p><a href="#/finance/partners">{$t('partners.apart')}</a></p>
-          {/if}
           {#if step === 'balances'}<Balances {accounts} {rebates} {self} />
           {:else if step === 'invoices'}<Invoices {accounts} />
           {:else if step === 'drivers'}<DriverBills />
           {:else if step === 'pay' || step === 'bank'}<Bank {step} />
           {:else if step === 'payments'}
-            <Payments {accounts} {self} hasOthers={rebates.length + partnerPayments > 0} />
-            {#if partnerPayments > 0}
-              <p><a href="#/finance/partners/payments">{$t('partners.open', { n: partnerPayments })}</a></p>
-            {/if}
+            <Payments {accounts} {self} hasRebates={rebates.length > 0} />
             {@render rebateList(rebates)}
           {:else if period > 0}
             {#key period}

@@ -7,8 +7,8 @@
   import { t } from './finance.texts';
   import Payment from './Payment.svelte';
 
-  interface Props { accounts: Accounts; self: string; hasOthers: boolean }
-  const { accounts, self, hasOthers }: Props = $props();
+  interface Props { accounts: Accounts; self: string; hasRebates: boolean }
+  const { accounts, self, hasRebates }: Props = $props();
 
   const mayWriteOff = $derived(({ payment, due, writeOffVotes }: OpenPayment) =>
     writeOffVotes !== undefined && payment.from !== self
@@ -20,5 +20,5 @@
 {#each shown as open (open.reference)}
   <Payment {open} {self} mayWriteOff={mayWriteOff(open)} />
 {:else}
-  {#if !hasOthers}<Empty icon={Banknote} title={$t('pay.none')} text={$t('pay.noneHint')} />{/if}
+  {#if !hasRebates}<Empty icon={Banknote} title={$t('pay.none')} text={$t('pay.noneHint')} />{/if}
 {/each}

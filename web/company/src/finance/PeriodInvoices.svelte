@@ -1,5 +1,5 @@
 <script lang="ts">
-  // The invoices that the company sends and expects for one closed period.
+  // The invoices that the company sends and expects for one closed period, or a partners' month.
   import { resource } from '../../../shared/resource.svelte';
   import Badge from '../../../shared/ui/Badge.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
@@ -11,7 +11,7 @@
 
   type Amounts = components['schemas']['InvoiceAmounts'];
 
-  const { period }: { period: number } = $props();
+  const { period, title }: { period: number; title?: string } = $props();
 
   const kinds = ['pdf', 'ubl', 'draftUbl', 'annex', 'notaFiscal'] as const;
   const file = $derived(`/control/v1/invoices/${period}/file`);
@@ -61,7 +61,7 @@
   {#snippet children({ items, expected })}
     <section class="card stack" aria-labelledby="sent">
       <div class="actions spread">
-        <h2 id="sent">{$t('sent', { n: period })}</h2>
+        <h2 id="sent">{title ?? $t('sent', { n: period })}</h2>
         <div class="actions">
           {#if items.length > 0}<a class="button" href={file} download>{$t('all')}</a>{/if}
           {#if ready.length > 0}
@@ -95,7 +95,7 @@
       </div>
       <Unbilled />
       <ul class="rows">
-        {#each items as { number, buyer: company, issuedOn, amounts, files, problems, warnings, cancels, canceledBy, rebate, outside } (number)}
+        {#each items as { number, buyer: company, issuedOn, amounts, files, problems, warnings, cancels, canceledBy, rebate } (number)}
           <li class="stack" aria-label={number}>
             <div>
               <p class="row spread">
@@ -104,8 +104,7 @@
               </p>
               <p class="row">
                 <code>{number}</code>
-                {#if outside}<Badge text={$t('outside')} />
-                {:else if rebate}<Badge text={$t('rebate')} />{/if}
+                {#if rebate}<Badge text={$t('rebate')} />{/if}
                 {#if canceledBy}<Badge text={$t('canceled', { number: canceledBy })} tone="wait" />
                 {:else if issuedOn !== null}<Badge text={$t('issued', { day: dayOf(issuedOn) })} tone="good" />
                 {:else if problems.length > 0}<Badge text={$t('blocked')} tone="bad" />

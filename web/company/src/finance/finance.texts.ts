@@ -14,14 +14,6 @@ export const t = texts({
   'tab.agreements': ['Agreements', 'Acordos'],
   'tab.limits': ['Credit limits', 'Limites de crédito'],
   'tab.partners': ['Roaming partners', 'Parceiros de roaming'],
-  'partners.apart': [
-    'Sales to roaming partners are listed separately',
-    'As vendas a parceiros de roaming são listadas à parte',
-  ],
-  'partners.open': [
-    '{n|# open payment|# open payments} of roaming partners',
-    '{n|# pagamento|# pagamentos} de parceiros de roaming em aberto',
-  ],
   periods: ['Periods', 'Períodos'],
   company: ['Company', 'Empresa'],
   status: ['Status', 'Status'],

@@ -13,7 +13,6 @@ export const t = texts({
   invoice: ['Invoice to {company}', 'Fatura para {company}'],
   creditNote: ['Credit note to {company}', 'Nota de crédito para {company}'],
   rebate: ['Paid separately', 'Pagamento à parte'],
-  outside: ['Roaming partner', 'Parceiro de roaming'],
   notIssued: [
     'I have checked that these numbers were never issued.',
     'Conferi que esses números nunca foram emitidos.',

@@ -1,45 +1,45 @@
 <script lang="ts">
-  // What the eMSPs outside the network owe, their payments, and the statement of these sales.
+  // What the eMSPs outside the network owe, their invoices and their payments.
   import { address } from '../../../shared/router';
   import Badge from '../../../shared/ui/Badge.svelte';
   import Navigation from '../../../shared/ui/Navigation.svelte';
   import Table from '../../../shared/ui/Table.svelte';
   import type { Tone } from '../../../shared/ui/types';
-  import StatementDownload from '../finance/books/StatementDownload.svelte';
-  import { cash, when } from '../world';
-  import type { Outside, PartnerPayment } from './api';
+  import { cash, language, when } from '../world';
+  import { partnerMonthName, type Outside, type PartnerPayment } from './api';
+  import MonthInvoices from './MonthInvoices.svelte';
   import { label, t } from './partners.texts';
   import PartyTable from './PartyTable.svelte';
   import Settle from './Settle.svelte';
 
-  interface Props { outside: Outside; lastClosed: number; changed: () => void }
-  const { outside, lastClosed, changed }: Props = $props();
+  interface Props { outside: Outside; changed: () => void }
+  const { outside, changed }: Props = $props();
 
   const tones: Record<string, Tone> = { OVERDUE: 'bad', DUE: 'wait', PAID: 'good' };
-  const showsPayments = $derived($address.parts[2] === 'payments');
+  const view = $derived(['invoices', 'payments'].find((each) => each === $address.parts[2]) ?? 'parties');
   const count = $derived(outside.payments.filter((each) => each.state !== 'PAID').length);
   const columns = $derived([
     { key: 'party', label: $t('party'), sortBy: (row: PartnerPayment) => row.party },
-    { key: 'period', label: $t('period'), sortBy: (row: PartnerPayment) => row.period },
+    { key: 'month', label: $t('month'), sortBy: (row: PartnerPayment) => row.period },
     { key: 'due', label: $t('due') },
     { key: 'total', label: $t('total'), isNumber: true },
     { key: 'paid', label: $t('paid'), isNumber: true },
     { key: 'state', label: $t('state'), sortBy: (row: PartnerPayment) => Object.keys(tones).indexOf(row.state) },
   ]);
-  const newest = $derived(lastClosed);
-  const periods = $derived(Array.from({ length: newest }, (_, back) => newest - back));
-  let period = $derived(newest);
 </script>
 
 <p class="soft">{$t('intro')}</p>
 <Navigation
   label={$t('views')}
   items={[
-    { href: '#/finance/partners', label: $t('parties'), isCurrent: !showsPayments },
-    { href: '#/finance/partners/payments', label: $t('payments'), isCurrent: showsPayments, count },
+    { href: '#/finance/partners', label: $t('parties'), isCurrent: view === 'parties' },
+    { href: '#/finance/partners/invoices', label: $t('invoices'), isCurrent: view === 'invoices' },
+    { href: '#/finance/partners/payments', label: $t('payments'), isCurrent: view === 'payments', count },
   ]}
 />
-{#if showsPayments}
+{#if view === 'invoices'}
+  <MonthInvoices {outside} {changed} />
+{:else if view === 'payments'}
   <Table
     label={$t('payments')}
     rows={outside.payments}
@@ -50,7 +50,8 @@
   >
     {#snippet cell(row, key)}
       {#if key === 'party'}{row.party}<br /><code class="small">{row.reference}</code>
-      {:else if key === 'period'}<a href="#/finance/invoices?period={row.period}">{$t('period')} {row.period}</a>
+      {:else if key === 'month'}
+        <a href="#/finance/partners/invoices?month={row.period}">{partnerMonthName(row.period, $language)}</a>
       {:else if key === 'due'}{$when(row.due, 'day')}
       {:else if key === 'total'}{$cash(row.total)}
       {:else if key === 'paid'}{$cash(row.paid)}
@@ -63,26 +64,9 @@
 {:else}
   <PartyTable parties={outside.parties} />
 {/if}
-{#if newest > 0}
-  <section class="card stack" aria-labelledby="sales">
-    <h2 id="sales">{$t('statement')}</h2>
-    <StatementDownload {period} isOutside>
-      <label class="field period">
-        <span>{$t('period')}</span>
-        <select bind:value={period}>
-          {#each periods as each (each)}<option value={each}>{each}</option>{/each}
-        </select>
-      </label>
-    </StatementDownload>
-  </section>
-{/if}
 
 <style>
   code {
     overflow-wrap: anywhere;
-  }
-
-  .period {
-    flex: 0 1 auto;
   }
 </style>

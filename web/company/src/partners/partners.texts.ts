@@ -58,12 +58,30 @@ export const t = texts({
   currency: ['Currency', 'Moeda'],
 
   intro: [
-    'These eMSPs are outside the network, and pay your invoices by transfer. Unpaid amounts include the open period.',
-    'Estes eMSPs estão fora da rede e pagam suas faturas por transferência. Os valores em aberto incluem o período atual.',
+    'These eMSPs are outside the network, and pay your invoices by transfer. Unpaid amounts include the current month.',
+    'Estes eMSPs estão fora da rede e pagam suas faturas por transferência. Os valores em aberto incluem o mês atual.',
   ],
   views: ['Roaming partners', 'Parceiros de roaming'],
   payments: ['Payments', 'Pagamentos'],
-  period: ['Period', 'Período'],
+  invoices: ['Invoices', 'Faturas'],
+  month: ['Month', 'Mês'],
+  sent: ['Your invoices for {month}', 'Suas faturas de {month}'],
+  noMonth: ['No month with sales is closed yet', 'Nenhum mês com vendas foi fechado ainda'],
+  'noMonth.hint': [
+    'A month closes automatically when it ends. You can then issue its invoices here.',
+    'O mês é fechado automaticamente quando termina. Depois disso, você pode emitir as faturas aqui.',
+  ],
+  close: ['Close the month now', 'Fechar o mês agora'],
+  'means.close': [
+    'This closes {month} for all roaming partners, so that you can invoice it now. Later sessions '
+      + 'belong to the next month. You cannot undo this.',
+    'Isto fecha {month} para todos os parceiros de roaming, para que você possa faturar agora. As '
+      + 'sessões posteriores entram no mês seguinte. Não é possível desfazer.',
+  ],
+  closed: [
+    'The current month is closed. New sessions belong to the next month.',
+    'O mês atual está fechado. As novas sessões entram no mês seguinte.',
+  ],
   due: ['Due date', 'Vencimento'],
   total: ['Total', 'Total'],
   paid: ['Settled', 'Quitado'],
@@ -85,7 +103,7 @@ export const t = texts({
     'Enter how much of {total} you have set off or refunded to {party} so far.',
     'Informe quanto do total de {total} você já abateu ou devolveu a {party}.',
   ],
-  statement: ['Statement of these sales', 'Extrato dessas vendas'],
+  statement: ['Statement for {month}', 'Extrato de {month}'],
 });
 
 export const label = labelsOf(t);

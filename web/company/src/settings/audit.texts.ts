@@ -14,6 +14,7 @@ export const t = texts({
   'action.endAgreement': ['End agreement', 'Encerrar acordo'],
   'action.adjustCharge': ['Credit an old charge', 'Estornar cobrança antiga'],
   'action.setOutsideParties': ['Change a roaming partner’s eMSPs', 'Alterar eMSPs de parceiro de roaming'],
+  'action.closeOutsideMonth': ['Close the roaming partners’ month', 'Fechar o mês dos parceiros de roaming'],
   'action.settleOutsidePayment': [
     'Record a roaming partner’s payment',
     'Registrar pagamento de parceiro de roaming',

@@ -1,12 +1,15 @@
 <script lang="ts">
   // A payment's amount, other party and reference.
-  import { cash, named } from '../../world';
+  import { partnerMonthName } from '../../partners/api';
+  import { cash, language, named } from '../../world';
   import { partnerOf, type Match } from './api';
   import { t } from './bank.texts';
 
   const { match, amount }: { match: Match; amount?: Match['toPay'] } = $props();
 
-  const kind = $derived(match.rebate ? 'rebate' : 'period');
+  const period = $derived(match.outside
+    ? $t('outside', { month: partnerMonthName(match.period, $language) })
+    : $t(match.rebate ? 'rebate' : 'period', { n: match.period }));
 </script>
 
 <span>
@@ -16,6 +19,6 @@
     })}
   </strong><br />
   <span class="soft small">
-    {$t(match.outside ? 'outside' : kind, { n: match.period })} · <code>{match.reference}</code>
+    {period} · <code>{match.reference}</code>
   </span>
 </span>

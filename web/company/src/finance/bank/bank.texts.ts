@@ -2,7 +2,7 @@ import { texts } from '../../../../shared/texts';
 import { labelsOf } from '../../parts/labels';
 
 export const t = texts({
-  outside: ['Roaming partner, period {n}', 'Parceiro de roaming, período {n}'],
+  outside: ['Roaming partner, {month}', 'Parceiro de roaming, {month}'],
   rebate: ['Refund for period {n}', 'Devolução do período {n}'],
   from: ['{amount} from {company}', '{amount} de {company}'],
   to: ['{amount} to {company}', '{amount} para {company}'],

@@ -1,21 +1,12 @@
 <script lang="ts">
   // Downloads the statement of a period, or of a date range if there is no period.
   import Download from '@lucide/svelte/icons/download';
-  import type { Snippet } from 'svelte';
   import { send } from '../../../../shared/http';
   import { errorText } from '../../../../shared/ui/errors';
   import { language } from '../../world';
   import { t } from './books.texts';
 
-  interface Props {
-    period?: number;
-    hasAdvice?: boolean;
-    /** Selects the sales to roaming partners instead of the ledger's. */
-    isOutside?: boolean;
-    /** Additional fields, shown first. */
-    children?: Snippet;
-  }
-  const { period, hasAdvice = false, isOutside = false, children }: Props = $props();
+  const { period, hasAdvice = false }: { period?: number; hasAdvice?: boolean } = $props();
 
   const timeoutMs = 600_000;
   const files = $derived((['xlsx', 'lines', 'totals', 'advice', 'json', 'parquet'] as const)
@@ -41,7 +32,6 @@
       const query = new URLSearchParams({
         ...(isCsv ? { report: file, decimal } : { format: file }),
         ...(period === undefined && { from: startOf(first), until: startOf(last, 1) }),
-        ...(isOutside && { outside: 'true' }),
       }).toString();
       const path = period === undefined ? 'statement-file' : `statements/${period}/file`;
       const response = await send(`/control/v1/${path}?${query}`, { accept: '*/*', timeoutMs });
@@ -61,7 +51,6 @@
 </script>
 
 <form class="fields" onsubmit={download}>
-  {@render children?.()}
   {#if period === undefined}
     <label class="field">
       <span>{$t('download.first')}</span>
