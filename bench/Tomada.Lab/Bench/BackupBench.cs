@@ -17,7 +17,7 @@ namespace Tomada.Lab.Bench;
 internal static class BackupBench
 {
     private const double SecondsMax = 60;
-    private const double LatencyRatioMax = 2;
+    private const double LatencyMsMax = 250;
     private const int Submitters = 32;
     private const int RowsPerMegabyte = 250;
 
@@ -140,7 +140,7 @@ internal static class BackupBench
             double before = Measured.Quantile(result.Before, percentile / 100.0);
             double during = Measured.Quantile(result.During, percentile / 100.0);
             // A short run has too few samples for the 99th percentile to be stable.
-            passed &= percentile == 99 || during <= LatencyRatioMax * before;
+            passed &= percentile == 99 || during <= LatencyMsMax;
             report[$"p{percentile}BeforeMs"] = before;
             report[$"p{percentile}DuringMs"] = during;
             Console.WriteLine(string.Create(
@@ -149,8 +149,7 @@ internal static class BackupBench
                 + $"backup ({during / before:F2} times)"));
         }
 
-        Console.WriteLine(
-            $"p50 and p95 may grow {LatencyRatioMax} times: {(passed ? "ok" : "MISSED")}");
+        Console.WriteLine($"p95 may reach {LatencyMsMax} ms: {(passed ? "ok" : "MISSED")}");
         report["passed"] = passed;
         if (json is not null)
         {

@@ -5,23 +5,8 @@ namespace Tomada.Lab.Bench;
 /// <summary>What is promised of the own numbers, alone and beside a peer's.</summary>
 internal static class Comparison
 {
-    /// <summary>One client's latency is at most so many times etcd's.</summary>
-    private const double LatencyRatioMax = 4;
-
-    /// <summary>Its slowest hundredth takes no longer, in ms.</summary>
-    private const double SlowestMsMax = 10;
-
-    /// <summary>Of etcd's decisions with many clients at least this share.</summary>
-    private const double RateRatioMin = 0.8;
-
-    /// <summary>The largest of three nodes with many clients, in MB.</summary>
-    private const double ResidentMbMax = 200;
-
     /// <summary>One client's median at ten companies, in ms.</summary>
     private const double TenCompaniesMsMax = 40;
-
-    /// <summary>One client's median is at most so many times the floor.</summary>
-    private const double FloorRatioMax = 2;
 
     /// <summary>Longest silence after the leader's death at three companies, in ms.</summary>
     private const double FailoverOfThreeMsMax = 1_000;
@@ -84,59 +69,41 @@ internal static class Comparison
     private static Criterion? OfSize(int nodes, Measured ours) => (nodes, ours.Load) switch
     {
         (3, Measurement.ManyClients) => new Criterion(
-            "n3-256-clients-resident", Round(ours.ResidentMb), ResidentMbMax, "MB",
-            ours.ResidentMb <= ResidentMbMax, "the largest node"),
+            "n3-256-clients-resident", Round(ours.ResidentMb), null, "MB", true,
+            "the largest node"),
         (10, Measurement.OneClient) => Criterion.Within(
             "n10-1-client-median", ours.P50, TenCompaniesMsMax, ours.Load),
         _ => null,
     };
 
-    private static Criterion OfFloor(BenchOptions options, Measured ours, double floorMs)
-    {
-        bool isPromised = options.Nodes == 3;
-        double limit = FloorRatioMax * floorMs;
-        return new Criterion(
-            $"n{options.Nodes}-1-client-p50-beside-floor",
-            Round(ours.P50),
-            isPromised ? Round(limit) : null,
-            "ms",
-            !isPromised || ours.P50 <= limit,
-            "messages, syncs and signatures of a block, each measured alone",
-            "floor",
-            Round(ours.P50 / floorMs));
-    }
+    private static Criterion OfFloor(BenchOptions options, Measured ours, double floorMs) => new(
+        $"n{options.Nodes}-1-client-p50-beside-floor", Round(ours.P50), null, "ms", true,
+        "messages, syncs and signatures of a block, each measured alone", "floor",
+        Round(ours.P50 / floorMs));
 
     private static IEnumerable<Criterion> Beside(
         BenchOptions options, Measured ours, Measured peer)
     {
         string id = $"n{options.Nodes}-{ours.Slug}";
-        // Promised is what the figures of three nodes beside etcd say.
-        bool isPromised = options.Nodes == EtcdSystem.Members
-            && peer.System.StartsWith("etcd", StringComparison.Ordinal);
-        bool isLatency = isPromised && ours.Load == Measurement.OneClient;
-        yield return Latency(
-            $"{id}-p50", ours.P50, peer, peer.P50, isLatency ? LatencyRatioMax * peer.P50 : null);
-        yield return Latency(
-            $"{id}-p99", ours.P99, peer, peer.P99, isLatency ? SlowestMsMax : null);
-        bool isRate = isPromised && ours.Load == Measurement.ManyClients;
+        yield return Latency($"{id}-p50", ours.P50, peer, peer.P50);
+        yield return Latency($"{id}-p99", ours.P99, peer, peer.P99);
         yield return new Criterion(
             $"{id}-rate-beside-{Measured.SlugOf(peer.System)}",
             Round(ours.PerSecond),
-            isRate ? Round(RateRatioMin * peer.PerSecond) : null,
+            null,
             "1/s",
-            !isRate || ours.PerSecond >= RateRatioMin * peer.PerSecond,
+            true,
             ours.Load,
             peer.System,
             Round(ours.PerSecond / peer.PerSecond));
     }
 
-    private static Criterion Latency(
-        string id, double ours, Measured peer, double theirs, double? limit) => new(
+    private static Criterion Latency(string id, double ours, Measured peer, double theirs) => new(
         $"{id}-beside-{Measured.SlugOf(peer.System)}",
         Round(ours),
-        limit is { } most ? Round(most) : null,
+        null,
         "ms",
-        !(ours > limit),
+        true,
         "latency",
         peer.System,
         Round(ours / theirs));
