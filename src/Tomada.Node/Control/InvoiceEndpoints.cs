@@ -182,9 +182,13 @@ internal sealed class InvoiceEndpoints(
             state.Rules.PeriodTimeZone ?? state.Locations.Values
                 .FirstOrDefault(each => each.Location.Company == ledger.Self)?.TimeZone)
         {
-            OpenSumsAsync = stop => OpenMonth(stop) ?? OpenAsync(statements.OpenSumsAsync(period, stop)),
+            OpenSumsAsync = stop =>
+                OpenMonth(stop) ?? OpenAsync(statements.OpenSumsAsync(period, stop)),
+
+            // The network's first month begins before a founder's data directory is created.
             MayLackInvoices = ended =>
-                state.MayPrecede(ended.Until!.Value, store.Holds.LostBeforeMs),
+                state.MayPrecede(ended.Until!.Value, store.Holds.LostBeforeMs)
+                && state.MayPrecede(state.Genesis.Draft.Time, store.Holds.LostBeforeMs),
             IsNotIssued = isConfirmed,
             Rules = state.Rules,
             OutsidePaymentMs = (long)OutsideLimits.PayWithin.TotalMilliseconds,

@@ -93,7 +93,9 @@ internal sealed class StatementFileEndpoint(
     {
         try
         {
-            Statement statement = await statements.OpenSumsAsync(period, stop);
+            Statement statement = BillMonth.OfNumber(ledger.State, period) is { } month
+                ? await outside.OpenStatementAsync(month, range: default, stop)
+                : await statements.OpenSumsAsync(period, stop);
             await statement.LinesAsync(stop).CountAsync(stop);
             statement.RequireWhole();
             return new StatementSummaryAnswer(

@@ -79,6 +79,12 @@ public static class StatementWriter
             return;
         }
 
+        if (statement.IsOutside)
+        {
+            throw UserException.Failed(
+                "roaming partners have no remittance advice; export the lines or the totals");
+        }
+
         throw statement.Range.IsAll
             ? UserException.Failed(
                 $"period {statement.Period.Number} has no remittance advice yet, because it is not "

@@ -260,6 +260,10 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /invoices/1/issued", """{"language":"de"}""", 400);
         await _node.CallAsync("GET /invoices/1/file");
         await _node.CallAsync("GET /invoices/1/file?name=index.json", null, 404);
+        await _node.CallAsync("GET /outside");
+        await _node.CallAsync("POST /outside/parties", """{"connection":"x","parties":[]}""", 404);
+        await _node.CallAsync("POST /outside/payments", """{"reference":"RF00"}""", 404);
+        await _node.CallAsync("POST /outside/closed", """{"month":200001}""", 400);
     }
 
     private async Task BillDriversAsync()

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
-using Tomada.Ledger;
 using Tomada.Node.Sessions;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;

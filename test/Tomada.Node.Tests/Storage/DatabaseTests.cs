@@ -234,7 +234,7 @@ public sealed class DatabaseTests : IDisposable
                     "agreements" or "offers" or "partners" => part with { Migrations = [] },
                     "cpo" => part with { Migrations = part.Migrations[..3] },
                     "charging" => part with { Migrations = part.Migrations[..2] },
-                    "kept-legs" or "sites" or "restore" or "staff.db" =>
+                    "emsp" or "kept-legs" or "sites" or "restore" or "staff.db" =>
                         part with { Migrations = part.Migrations[..1] },
                     _ when file is "cards.db" or "drivers.db" =>
                         part with { Migrations = part.Migrations[..2] },

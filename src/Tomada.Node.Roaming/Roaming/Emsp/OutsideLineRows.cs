@@ -1,6 +1,5 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Charging;
-using Tomada.Ledger;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
