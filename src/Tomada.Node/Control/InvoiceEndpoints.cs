@@ -101,12 +101,23 @@ internal sealed class InvoiceEndpoints(
         return period == 0 ? null : await ListAsync(period, stop);
     }
 
-    /// <summary>Lists the invoices of the last closed month with sales to roaming partners.
+    /// <summary>Lists the invoices of the roaming partners' oldest unpaid month that has drafts.
     /// </summary>
-    public async Task<InvoiceListAnswer?> ListNewestOutsideAsync(CancellationToken stop) =>
-        (await outside.ListDebtsAsync(stop)).FindLast(each => each.ClosedAt is not null) is { } debt
-            ? await ListAsync(debt.Period, stop)
-            : null;
+    public async Task<InvoiceListAnswer?> ListUnissuedOutsideAsync(CancellationToken stop)
+    {
+        foreach (int month in (await outside.ListDebtsAsync(stop))
+            .Where(each => each is { ClosedAt: not null, Unpaid.Amount: not 0 })
+            .Select(each => each.Period).Distinct())
+        {
+            InvoiceListAnswer list = await ListAsync(month, stop);
+            if (list.Items.Any(each => each.IssuedOn is null))
+            {
+                return list;
+            }
+        }
+
+        return null;
+    }
 
     private Task<InvoiceListAnswer> ListAsync(int period, CancellationToken stop) =>
         new PeriodInvoices(

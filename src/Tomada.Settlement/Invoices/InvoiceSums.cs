@@ -17,6 +17,9 @@ internal sealed class InvoiceSums(
 {
     private readonly Dictionary<InvoiceKey, InvoiceCharges> _sums = [];
 
+    /// <summary>The earliest time of the statement's lines that were read.</summary>
+    public Timestamp? FirstAt { get; private set; }
+
     public static DateOnly DayOf(Timestamp time, DateTimeZone zone) =>
         Instant.FromUnixTimeMilliseconds(time.UnixMs).InZone(zone).Date.ToDateOnly();
 
@@ -63,6 +66,7 @@ internal sealed class InvoiceSums(
         await foreach (StatementLine line in statement.LinesAsync(stop))
         {
             Add(line, null, statement.IsOutside);
+            FirstAt = FirstAt < line.Time ? FirstAt : line.Time;
             foreach ((Rebate agreed, RebateLines lines) in annexed)
             {
                 Add(lines.Add(line), agreed);

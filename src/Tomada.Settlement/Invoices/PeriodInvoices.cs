@@ -284,6 +284,10 @@ public sealed class PeriodInvoices(
             }),
         ];
         RequireSame(issued, all);
+
+        // Staff can close and invoice the month of outside eMSPs as soon as it has a sale.
+        Timestamp chance =
+            (statement.IsOutside ? sums.FirstAt : null) ?? FirstChance(period, statement, issued);
         Plan plan = new(
             issued,
             [.. all.Where(each => !issued.Any(each.Charges.Key.Matches))],
@@ -293,7 +297,7 @@ public sealed class PeriodInvoices(
                     each.Key.Credit)),
             ],
             zone,
-            source.MayLackInvoices(period with { Until = FirstChance(period, statement, issued) })
+            source.MayLackInvoices(period with { Until = chance })
                 || archive.HasLost(source.Period));
         return (plan, all);
 

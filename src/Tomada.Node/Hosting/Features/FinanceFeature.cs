@@ -72,7 +72,7 @@ internal static class FinanceFeature
     private static InvoiceWatch StartInvoiceWatch(IServiceProvider node)
     {
         InvoiceEndpoints invoices = node.GetRequiredService<InvoiceEndpoints>();
-        Watch(node, "partner invoice drafts", new(invoices.ListNewestOutsideAsync));
+        Watch(node, "partner invoice drafts", new(invoices.ListUnissuedOutsideAsync));
         return Watch(node, "invoice drafts", new(invoices.ListNewestAsync));
     }
 
