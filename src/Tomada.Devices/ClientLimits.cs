@@ -166,4 +166,8 @@ public static class ClientLimits
     /// Sent messages that are kept in case the node requests them again. The oldest is dropped.
     /// </summary>
     public const int SentKept = 256;
+
+    /// <summary>Reports of running sessions among those. A later one repeats their readings.
+    /// </summary>
+    public const int SentProgressKept = 16;
 }

@@ -72,6 +72,35 @@ public sealed class StorageTests : IDisposable
         Assert.All(Enumerable.Range(0, 30), each => Assert.Single(Load($"cp-{each}").Active));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Writes_during_a_sync_share_the_next_one_and_each_fails_alone(bool oneFails)
+    {
+        const int count = 6;
+        Task[] writes = [];
+        _store.Write(_ =>
+        {
+            writes = [.. Enumerable.Range(0, count).Select(WriteAsync)];
+            Assert.True(SpinWait.SpinUntil(() => _store.Writes > count, Eventually.Timeout));
+        });
+
+        await Task.WhenAll(writes).ContinueWith(_ => { }, TaskScheduler.Default);
+
+        Assert.InRange(_store.Syncs, 2, oneFails ? count : 2);
+        Crash();
+        Assert.All(writes, (write, at) => Assert.Equal(
+            oneFails && at == 0 ? (true, null) : (false, "5"),
+            (write.IsFaulted, Records.Read($"meter-{at}"))));
+
+        Task WriteAsync(int at) => Database.RunLongAsync(() =>
+        {
+            _store.Write(db => Records.Put(
+                db, $"meter-{at}", oneFails && at == 0 ? throw new FormatException() : "5"));
+            return true;
+        });
+    }
+
     [Fact]
     public async Task A_reading_is_not_acknowledged_until_the_disk_works_again()
     {

@@ -4,7 +4,8 @@ using Tomada.Primitives;
 namespace Tomada.Devices;
 
 /// <summary>A message as it was sent.</summary>
-internal sealed record Sent(UpTopic Topic, long Boot, long Sequence, byte[] Payload);
+internal sealed record Sent(
+    UpTopic Topic, long Boot, long Sequence, byte[] Payload, bool IsProgress);
 
 /// <summary>
 /// Numbers a device's messages within its start, and keeps the last ones for a company that misses
@@ -14,7 +15,7 @@ internal sealed record Sent(UpTopic Topic, long Boot, long Sequence, byte[] Payl
 internal sealed class MessageNumbers(string folder)
 {
     private readonly Lock _gate = new();
-    private readonly Queue<Sent> _kept = [];
+    private readonly List<Sent> _kept = [];
     private long _boot = BootCounter.Next(folder);
     private long _sequence;
 
@@ -28,12 +29,7 @@ internal sealed class MessageNumbers(string folder)
             // A will is the broker's to say, and a goodbye of before would be believed now.
             if (topic.Qos > 0 && topic is not UpTopic.State)
             {
-                if (_kept.Count >= ClientLimits.SentKept)
-                {
-                    _kept.Dequeue();
-                }
-
-                _kept.Enqueue(new Sent(topic, _boot, _sequence, payload));
+                Keep(new(topic, _boot, _sequence, payload, body is ReportRequest { Reason: null }));
             }
 
             return payload;
@@ -66,5 +62,16 @@ internal sealed class MessageNumbers(string folder)
             return [.. _kept.Where(each => each.Boot == range.Bs
                 && each.Sequence >= range.FromSeq && each.Sequence < range.UntilSeq)];
         }
+    }
+
+    private void Keep(Sent message)
+    {
+        _kept.Add(message);
+        if (_kept.Count(each => each.IsProgress) > ClientLimits.SentProgressKept)
+        {
+            _kept.RemoveAt(_kept.FindIndex(each => each.IsProgress));
+        }
+
+        _kept.RemoveRange(0, Math.Max(0, _kept.Count - ClientLimits.SentKept));
     }
 }

@@ -19,7 +19,11 @@ internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDis
 
     // Only the newest change of each record waits, so the number of records is the limit.
     private readonly Dictionary<(string Station, string Name), Change> _waiting = [];
+
+    // The writes whose threads wait for their turn.
+    private readonly List<Change> _urgent = [];
     private long _newest;
+    private long _urgentCount;
     private long _synced;
     private long _syncedAt;
     private long _checkpointAt;
@@ -29,6 +33,9 @@ internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDis
 
     /// <summary>How many writes have reached the disk.</summary>
     public long Syncs { get; private set; }
+
+    /// <summary>How many writes have been requested.</summary>
+    public long Writes => Volatile.Read(ref _urgentCount);
 
     /// <summary>The number of the newest change.</summary>
     public long Newest => Volatile.Read(ref _newest);
@@ -53,33 +60,37 @@ internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDis
         }
     }
 
-    /// <summary>Writes the waiting changes, and then one that is dropped if this fails.</summary>
+    /// <summary>Writes the waiting changes, and then one that is dropped if this fails. Threads
+    /// that call it during a sync share the next one.</summary>
     public void Write(Action<SqliteConnection> work)
     {
+        Change own;
+        lock (_gate)
+        {
+            _urgent.Add(own = new Change(++_urgentCount, work));
+        }
+
         lock (_writing)
         {
-            KeyValuePair<(string, string), Change>[] batch;
-            long newest;
+            Change[] others;
             lock (_gate)
             {
-                (batch, newest) = ([.. _waiting], _newest);
-            }
-
-            Use(() => database.Write(db =>
-            {
-                Array.ForEach(batch, each => each.Value.Work(db));
-                work(db);
-                return true;
-            }));
-            lock (_gate)
-            {
-                foreach (var written in batch.Where(each => _waiting[each.Key].Number <= newest))
+                if (!_urgent.Remove(own))
                 {
-                    _waiting.Remove(written.Key);
+                    return;
                 }
 
-                (_synced, _syncedAt, _hasLog) = (newest, Stopwatch.GetTimestamp(), true);
-                Syncs++;
+                others = [.. _urgent];
+            }
+
+            try
+            {
+                Commit([own, .. others]);
+            }
+            catch (Exception failure) when (others.Length > 0 && failure is not IOException)
+            {
+                // One station's fault must not fail the write of another.
+                Commit([own]);
             }
         }
     }
@@ -154,6 +165,34 @@ internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDis
         catch (Exception failure) when (failure is StoreFailedException or ObjectDisposedException)
         {
             throw new IOException(failure.Message, failure);
+        }
+    }
+
+    private void Commit(Change[] urgent)
+    {
+        KeyValuePair<(string, string), Change>[] batch;
+        long newest;
+        lock (_gate)
+        {
+            (batch, newest) = ([.. _waiting], _newest);
+        }
+
+        Use(() => database.Write(db =>
+        {
+            Array.ForEach(batch, each => each.Value.Work(db));
+            Array.ForEach(urgent, each => each.Work(db));
+            return true;
+        }));
+        lock (_gate)
+        {
+            foreach (var written in batch.Where(each => _waiting[each.Key].Number <= newest))
+            {
+                _waiting.Remove(written.Key);
+            }
+
+            Array.ForEach(urgent, each => _urgent.Remove(each));
+            (_synced, _syncedAt, _hasLog) = (newest, Stopwatch.GetTimestamp(), true);
+            Syncs++;
         }
     }
 
