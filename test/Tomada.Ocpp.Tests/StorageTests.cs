@@ -78,14 +78,20 @@ public sealed class StorageTests : IDisposable
     public async Task Writes_during_a_sync_share_the_next_one_and_each_fails_alone(bool oneFails)
     {
         const int count = 6;
-        Task[] writes = [];
-        _store.Write(_ =>
+        using ManualResetEventSlim entered = new();
+        using ManualResetEventSlim released = new();
+        Task first = RunAsync(_ =>
         {
-            writes = [.. Enumerable.Range(0, count).Select(WriteAsync)];
-            Assert.True(SpinWait.SpinUntil(() => _store.Writes > count, Eventually.Timeout));
+            entered.Set();
+            released.Wait(TestContext.Current.CancellationToken);
         });
+        await Eventually.UntilAsync(() => entered.IsSet);
+        Task[] writes = [.. Enumerable.Range(0, count).Select(at => RunAsync(db => Records.Put(
+            db, $"meter-{at}", oneFails && at == 0 ? throw new FormatException() : "5")))];
+        await Eventually.UntilAsync(() => _store.Writes > count);
 
-        await Task.WhenAll(writes).ContinueWith(_ => { }, TaskScheduler.Default);
+        released.Set();
+        await Eventually.UntilAsync(() => writes.Append(first).All(each => each.IsCompleted));
 
         Assert.InRange(_store.Syncs, 2, oneFails ? count : 2);
         Crash();
@@ -93,10 +99,9 @@ public sealed class StorageTests : IDisposable
             oneFails && at == 0 ? (true, null) : (false, "5"),
             (write.IsFaulted, Records.Read($"meter-{at}"))));
 
-        Task WriteAsync(int at) => Database.RunLongAsync(() =>
+        Task RunAsync(Action<SqliteConnection> work) => Database.RunLongAsync(() =>
         {
-            _store.Write(db => Records.Put(
-                db, $"meter-{at}", oneFails && at == 0 ? throw new FormatException() : "5"));
+            _store.Write(work);
             return true;
         });
     }

@@ -85,12 +85,12 @@ internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDis
 
             try
             {
-                Commit([own, .. others]);
+                WriteBatch([own, .. others]);
             }
             catch (Exception failure) when (others.Length > 0 && failure is not IOException)
             {
                 // One station's fault must not fail the write of another.
-                Commit([own]);
+                WriteBatch([own]);
             }
         }
     }
@@ -168,7 +168,7 @@ internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDis
         }
     }
 
-    private void Commit(Change[] urgent)
+    private void WriteBatch(Change[] urgent)
     {
         KeyValuePair<(string, string), Change>[] batch;
         long newest;

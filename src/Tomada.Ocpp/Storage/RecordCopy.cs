@@ -39,7 +39,7 @@ internal sealed class RecordCopy(string folder, ChargerRecords records, TimeProv
 
         if (TryRead() is not { } copy)
         {
-            File.Move(_path, _path + ".damaged", overwrite: true);
+            AtomicFile.Replace(_path + ".damaged", File.ReadAllBytes(_path));
             return [_path + ".damaged"];
         }
 

@@ -58,18 +58,20 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         Assert.NotEqual("ACCEPTED", Result(await StartByAppAsync(hub, Xyz, Xyz)));
         HubRequest cdr = await _world.ChargeAsync(hub, AbcCard, 100);
         Assert.Equal(("BR-AAA to FR-ABC", (0.20m, 0.22m)), (Route(cdr), Cost(cdr)));
-        Assert.Empty(hub.Received("tokens", AbcCard));
+
+        // Only the rejected tap was sent, in case that an enabled party knows the card.
+        Assert.Single(hub.Received("tokens", AbcCard));
 
         // The hub finds the eMSP of an unknown card. The next tap is sent to that eMSP.
         hub.Decisions[Unlisted] = (Abc, "ALLOWED");
-        Assert.Equal("BR-AAA to FR-ABC", Route(await _world.ChargeAsync(hub, Unlisted, 50)));
+        Assert.Equal("BR-AAA to FR-ABC", Route(await _world.ChargeAsync(hub, Unlisted, 150)));
         hub.Decisions[Unlisted] = (Abc, "BLOCKED");
         Assert.NotEqual("Accepted", await Charger.AuthorizeAsync(Unlisted));
         Assert.Equal(
             ["BR-AAA to any", "BR-AAA to FR-ABC"], hub.Received("tokens", Unlisted).Select(Route));
 
         await ChargeByAppAsync(hub, 100);
-        await _world.WaitForDebtAsync(Abc, 22 + 11 + 22);
+        await _world.WaitForDebtAsync(Abc, 22 + 33 + 22);
         Assert.Empty(Own.State.Cdrs.Values);
 
         // A party cannot end its own suspension.
@@ -96,9 +98,9 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         Assert.Empty(await InvoiceAsync(month.Plus(-1)));
 
         HubRequest first = await _world.ChargeAsync(hub, AbcCard, 100);
-        string firstId = $"{Own.Cpo.Store.FindLatest(PartnerWorld.Evse)!.Id}";
         await _world.WaitForDebtAsync(Abc, 330);
         HubRequest second = await _world.ChargeAsync(hub, AbcCard, 140);
+        string secondId = $"{Own.Cpo.Store.FindLatest(PartnerWorld.Evse)!.Id}";
         await _world.WaitForDebtAsync(Abc, 792);
         Assert.NotEqual("Accepted", await Charger.AuthorizeAsync(AbcCard));
         HubRequest[] cdrs = [first, second, await _world.ChargeAsync(hub, XyzCard, 100)];
@@ -114,19 +116,19 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
 
         // The payment makes room under the limit.
         await PayAsync("fr-abc", "7.92");
-        Assert.Equal((1.5m, 1.65m), Cost(await _world.ChargeAsync(hub, AbcCard, 50)));
+        Assert.Equal((3.3m, 3.63m), Cost(await _world.ChargeAsync(hub, AbcCard, 110)));
 
         // Reverse charge applies to new sessions, but not to the credit of an earlier one.
         await _world.Network.SetRulesAsync(rules => rules with { ReverseCharge = true });
         Assert.Equal((1.2m, 1.2m), Cost(await _world.ChargeAsync(hub, XyzCard, 120)));
-        await Own.Control.DecideSessionAsync(firstId, "write-off", new(), Stop);
+        await Own.Control.DecideSessionAsync(secondId, "write-off", new(), Stop);
         HubRequest credit = await hub.WaitForAsync(
-            "cdrs", each => each.Body.Text("credit_reference_id") == first.Body.Text("id"));
-        Assert.Equal(("BR-AAA to FR-ABC", (-3m, -3.3m)), (Route(credit), Cost(credit)));
-        await _world.WaitForDebtAsync(Abc, 165 - 330);
+            "cdrs", each => each.Body.Text("credit_reference_id") == second.Body.Text("id"));
+        Assert.Equal(("BR-AAA to FR-ABC", (-4.2m, -4.62m)), (Route(credit), Cost(credit)));
+        await _world.WaitForDebtAsync(Abc, 363 - 462);
         await _world.WaitForDebtAsync(Xyz, 110 + 120);
 
-        Assert.Equal("de-xyz 120 0 120, fr-abc -150 -15 -165", await InvoiceAsync(month.Plus(1)));
+        Assert.Equal("de-xyz 120 0 120, fr-abc -90 -9 -99", await InvoiceAsync(month.Plus(1)));
         Assert.Equal(statement, await _world.ControlAsync($"statements/{month.Number}/file"));
         LegId leg = Own.Cpo.Store.FindLatest(PartnerWorld.Evse)!.Voucher!.Leg;
         Assert.Null(Own.Emsp.Bills.Read(rows => rows.FindLast(leg)));
@@ -187,9 +189,9 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         Assert.False(unknown.IsCompleted);
         hang.SetResult();
         await unknown;
-        await Charger.StopAsync(await Charger.StartAsync(AbcCard), 50);
+        await Charger.StopAsync(await Charger.StartAsync(AbcCard), 150);
         await Eventually.UntilAsync(() => Own.State.Cdrs.Values.Any(x => x.Home == member.Company));
-        Assert.Equal(Brl(11), Own.State.Cdrs.Values.Single().Total);
+        Assert.Equal(Brl(33), Own.State.Cdrs.Values.Single().Total);
 
         // An own backend makes the node fetch the member's locations and send it a list of cards.
         SimulatedEmsp emsp = (await _world.Network.ConnectAsync(Own, BackendRoles.Emsp)).Emsp;

@@ -916,6 +916,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/location-details": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a location's postcode, owner and official EVSE IDs.
+         * @description Role: `look`.
+         */
+        get: operations["getLocationDetails"];
+        put?: never;
+        /**
+         * Set a location's postcode or owner, or the official ID of one of its EVSEs.
+         * @description Role: `operate`.
+         */
+        post: operations["setLocationDetails"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/setup": {
         parameters: {
             query?: never;
@@ -3292,6 +3316,86 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/outside": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the eMSPs of the roaming partners, and their payments.
+         * @description Role: `look`.
+         */
+        get: operations["listOutsideParties"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/outside/parties": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Enable or disable eMSPs of a roaming partner, or set their plan or limit.
+         * @description Role: `money`.
+         */
+        post: operations["setOutsideParties"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/outside/payments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Record how much of a roaming partner's payment is settled.
+         * @description Role: `money`.
+         */
+        post: operations["settleOutsidePayment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/outside/closed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Close the roaming partners' current month early, to invoice it now.
+         * @description Role: `money`.
+         */
+        post: operations["closeOutsideMonth"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/overview": {
         parameters: {
             query?: never;
@@ -3771,6 +3875,8 @@ export interface components {
             token?: string;
             /** @description Whether it takes the payments of guests. It is then an eMSP that can only start sessions at the company's own EVSEs. Default: false. */
             paymentProvider?: boolean;
+            /** @description `EMSP` or `HUB` for a roaming partner outside the network. It gets only the company's own EVSEs, and its eMSPs get invoices. Default: one of the company's backends. */
+            partner?: string;
         };
         /** @description A request to lower a charge that has left the ledger. You can safely repeat it. */
         AdjustChargeRequest: {
@@ -4068,6 +4174,11 @@ export interface components {
              * @default false
              */
             rebate: boolean;
+            /**
+             * @description Whether it pays the invoice of a roaming partner. `rebate` is then true too, because it is not on the ledger either.
+             * @default false
+             */
+            outside: boolean;
         };
         /** @description The result of comparing the bank journal with the ledger. */
         BankReview: {
@@ -4583,6 +4694,14 @@ export interface components {
              * @default 30
              */
             days?: number;
+        };
+        /** @description Closes the current month early. Later sessions belong to the next one. */
+        CloseOutsideMonthRequest: {
+            /**
+             * Format: int32
+             * @description The current month, such as 202701.
+             */
+            month: number;
         };
         /** @description The details and bank accounts of the company and its partners. */
         CompanyDetails: {
@@ -5529,6 +5648,11 @@ export interface components {
             rebate: boolean;
             /** @description The payment reference, if it is the credit of a single charge. */
             adjustment: null | string;
+            /**
+             * @description Whether it is for a roaming partner, which pays it by transfer.
+             * @default false
+             */
+            outside: boolean;
         };
         /** @description The sums of an invoice. Those of a credit note are negative. */
         InvoiceAmounts: {
@@ -7004,6 +7128,28 @@ export interface components {
             /** @description The exact car ID of one driver. */
             id?: string;
         };
+        /** @description The values that roaming partners get for a location, beyond the ledger's. */
+        LocationDetails: {
+            /** @description Null if it has none. */
+            postcode: null | string;
+            /** @description The site's owner. If it is null, the company's name is sent. */
+            owner: null | string;
+            /** @description Its published EVSEs. */
+            evses: components["schemas"]["OfficialEvseId"][];
+        };
+        /** @description Changes a location's details. An omitted value stays, and "" removes one. */
+        LocationDetailsRequest: {
+            /** @description The location's ID, such as br-aaa/posto. */
+            location: string;
+            /** @description Up to 10 letters, digits, spaces and hyphens. */
+            postcode?: string;
+            /** @description The name of the site's owner, in up to 100 characters. */
+            owner?: string;
+            /** @description The EVSE of this location that gets the official ID. */
+            evse?: string;
+            /** @description An eMI3 ID that no other EVSE of the company has. */
+            officialId?: string;
+        };
         /** @description A location of this company. */
         LocationSummary: {
             /** @description Its ID, as COMPANY/LOCATION. */
@@ -7315,6 +7461,10 @@ export interface components {
              * @default false
              */
             paymentProvider: boolean;
+            /** @description `EMSP` or `HUB` for a roaming partner outside the network. */
+            partner: null | string;
+            /** @description What to check if the connection may belong to another company. */
+            warning: null | string;
         };
         /** @description One result of checking an OCPI connection. */
         OcpiFinding: {
@@ -7409,6 +7559,15 @@ export interface components {
             /** @description The start of the response's data, if it was recorded. */
             response: null | string;
         };
+        /** @description The eMI3 ID of an EVSE. */
+        OfficialEvseId: {
+            /** @description Its ID on the ledger. */
+            evse: string;
+            /** @description Null if none was entered. */
+            officialId: null | string;
+            /** @description The ID that is sent if none was entered. */
+            defaultId: string;
+        };
         /** @description The query parameters with which an OpenID Connect provider redirected back. */
         OidcSignInRequest: {
             /** @description The authorization code. */
@@ -7446,6 +7605,57 @@ export interface components {
             contest?: components["schemas"]["LedgerPaymentContest"];
             /** @description The members that voted to write it off; absent before edition 3. */
             writeOffVotes?: string[];
+        };
+        /** @description The eMSPs outside the network, and what they must pay. */
+        Outside: {
+            /** @description The eMSPs of all roaming partners. */
+            parties: components["schemas"]["OutsideParty"][];
+            /** @description The unsettled payments, and all of the last 12 months. */
+            payments: components["schemas"]["OutsidePayment"][];
+            /** @description All closed months with sales, such as 202701, the newest first. */
+            months: number[];
+            /**
+             * Format: int32
+             * @description The current month; null if it was closed early.
+             */
+            openMonth: null | number;
+        };
+        /** @description An eMSP outside the network, as one OCPI connection reaches it. */
+        OutsideParty: {
+            /** @description The connection's name. */
+            connection: string;
+            /** @description Its party as a company ID, such as `fr-abc`. */
+            party: string;
+            /** @description Whether staff allow its drivers. */
+            enabled: boolean;
+            /** @description What its hub reports: `CONNECTED`, `OFFLINE`, `PLANNED` or `SUSPENDED`. */
+            hubStatus: null | string;
+            /** @description Its own plan. Without one, the connection's plan or the list price applies. */
+            plan: null | string;
+            /** @description The unpaid amount from which no further session starts. */
+            limit: null | components["schemas"]["Money"];
+            /** @description What it owes in each currency, whether it is invoiced or not. */
+            unpaid: components["schemas"]["Money"][];
+        };
+        /** @description What an outside eMSP must pay for one closed month. */
+        OutsidePayment: {
+            /** @description The reference of the transfer. */
+            reference: string;
+            /** @description The eMSP. */
+            party: string;
+            /**
+             * Format: int32
+             * @description The month, such as 202701. The invoice and statement routes take it as a period.
+             */
+            period: number;
+            /** @description The sum of its invoices. If it is negative, you owe a refund. */
+            total: components["schemas"]["Money"];
+            /** @description The part that is settled. */
+            paid: components["schemas"]["Money"];
+            /** @description When it becomes overdue. */
+            due: components["schemas"]["Time"];
+            /** @description `DUE`, `OVERDUE` or `PAID`. */
+            state: string;
         };
         /** @description The figures of the staff app's dashboard. */
         Overview: {
@@ -8602,6 +8812,21 @@ export interface components {
             /** @description The only OCPI version of the next handshake, or "any". */
             version?: string;
         };
+        /** @description Changes eMSPs of one roaming partner. What is left out stays as it is. */
+        SetOutsidePartiesRequest: {
+            /** @description The connection's name. */
+            connection: string;
+            /** @description Parties such as `FR-ABC`. A hub's unknown ones are added. */
+            parties: string[];
+            /** @description Whether their drivers may charge. */
+            enabled?: boolean;
+            /** @description Behind a hub, the name of their own plan; "" for that of the connection. */
+            plan?: string;
+            /** @description The limit on what each of them owes. */
+            limit?: components["schemas"]["Money"];
+            /** @description Whether to remove that limit. */
+            noLimit?: boolean;
+        };
         /** @description Turns push notifications on or off. */
         SetPushRequest: {
             /** @description Whether drivers can get notifications. */
@@ -8611,6 +8836,13 @@ export interface components {
         SetPushServicesRequest: {
             /** @description HTTPS origins, or HTTP origins on the node's machine. Omit it to allow the browser vendors' services. */
             services?: string[];
+        };
+        /** @description Records how much of an outside eMSP's payment is settled. */
+        SettleOutsideRequest: {
+            /** @description The payment's reference. */
+            reference: string;
+            /** @description The sum so far, which replaces the earlier one. Default: the total. */
+            paid?: components["schemas"]["Money"];
         };
         /** @description The steps that a new company has completed on the way to its first charge. */
         Setup: {
@@ -8639,7 +8871,7 @@ export interface components {
         };
         /** @description How the records of one kind compare with the stored ones. */
         SheetCount: {
-            /** @description LOCATIONS, STATIONS, EVSES, DRIVERS or CARDS. */
+            /** @description LOCATIONS, STATIONS, EVSES, DETAILS, DRIVERS or CARDS. */
             kind: string;
             /**
              * Format: int32
@@ -10443,6 +10675,57 @@ export interface operations {
             "5XX": components["responses"]["Problem"];
         };
     };
+    getLocationDetails: {
+        parameters: {
+            query?: {
+                /** @description The ID of one of the company's locations. */
+                location?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LocationDetails"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setLocationDetails: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LocationDetailsRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LocationDetails"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
     getSetup: {
         parameters: {
             query?: never;
@@ -11728,7 +12011,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The number of a closed settlement period. */
+                /** @description The number of a closed settlement period. For roaming partners, a month such as 202701. */
                 period: number;
             };
             cookie?: never;
@@ -11753,7 +12036,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The number of a closed settlement period. */
+                /** @description The number of a closed settlement period. For roaming partners, a month such as 202701. */
                 period: number;
             };
             cookie?: never;
@@ -11787,7 +12070,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The number of a closed settlement period. */
+                /** @description The number of a closed settlement period. For roaming partners, a month such as 202701. */
                 period: number;
             };
             cookie?: never;
@@ -12174,6 +12457,8 @@ export interface operations {
                 ownDrivers?: boolean;
                 /** @description The `next` field of the previous page. */
                 page?: string;
+                /** @description Read fewer than 500 ad hoc sessions for each role, which is faster. */
+                limit?: number;
             };
             header?: never;
             path?: never;
@@ -13853,6 +14138,106 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listOutsideParties: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Outside"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setOutsideParties: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetOutsidePartiesRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Outside"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    settleOutsidePayment: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SettleOutsideRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Outside"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    closeOutsideMonth: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CloseOutsideMonthRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Outside"];
                 };
             };
             "4XX": components["responses"]["Problem"];
