@@ -68,8 +68,9 @@ internal sealed class BankExchange(CompanyNode node)
         foreach ((BankPaymentAnswer match, string? failure) in answer.Submitted)
         {
             string done = match.IsIncoming ? "Confirmed" : "Reported";
+            string where = match.Outside ? "in your node" : "to the partner";
             Screen.Write($"{text.Title(match)}\n" + (failure is null
-                ? $"  {done} {(match.Rebate ? "to the partner" : "on the ledger")}."
+                ? $"  {done} {(match.Rebate ? where : "on the ledger")}."
                 : $"  Not {done.ToLowerInvariant()}: {failure}"));
         }
 

@@ -22,7 +22,8 @@ internal static class InvoicesCommand
 
         An invoice is a draft until you issue it, and then never changes. The names, addresses and
         tax IDs come from accounts.json. If they were wrong, correct them and use --replace. With
-        --issue, the exit code is 1 if a draft remains.
+        --issue, the exit code is 1 if a draft remains. For roaming partners, give a month such as
+        202701 as the period.
 
         Examples:
           tomada company invoices 3 --data aratu

@@ -253,6 +253,13 @@ internal static class PaymentCommands
             throw Unknown("belongs to another network");
         }
 
+        if (typed.IsRebate && typed.Period > open)
+        {
+            throw Typed.Error(
+                $"the reference '{word}' belongs to a roaming partner; import your bank statement, "
+                + "or record it in the staff app under Finance > Roaming partners");
+        }
+
         return typed.Period < open
             ? await ReadAsync(typed.Period, typed.Number, node)
             : throw Unknown($"names period {typed.Period}, which is not closed yet");

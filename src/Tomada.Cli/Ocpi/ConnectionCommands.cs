@@ -89,7 +89,7 @@ internal static class ConnectionCommands
         Option<string> networkParty = options.Add<string>(
             "--network-party",
             "The party under which the backend sees the network. Default: your country code and "
-            + "TOM, such as BR-TOM.");
+            + "TOM, such as BR-TOM; with --partner, your company ID.");
         Option<bool> hub = options.Add<bool>("--hub", "Show each member as its own party.");
         Option<bool> provider = options.Add<bool>(
             "--payment-provider", "Let it take guests' payments, only at your own EVSEs.");

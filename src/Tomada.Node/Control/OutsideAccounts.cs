@@ -56,7 +56,7 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
         if (number > emsp.Bills.Read(rows => rows.Outside.FindClosed()))
         {
             throw UserException.Failed(
-                $"The roaming partners' month {month} is not closed. Wait until it has ended.");
+                $"The roaming partners' month {month} is not closed. Wait, or close it early.");
         }
 
         LedgerState state = ledger.State;

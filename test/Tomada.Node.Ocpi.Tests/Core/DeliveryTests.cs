@@ -74,6 +74,28 @@ public sealed class DeliveryTests : IAsyncDisposable
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_object_waits_for_one_attempt_of_the_kind_before_it(bool succeeds)
+    {
+        TaskCompletionSource<OcpiResponse?> session = new();
+        await _rig.StartAsync(BridgeRig.Registered);
+        OcpiOutbox outbox = _rig.Context.Outbox;
+        outbox.Register("session", (_, _) => session.Task);
+        outbox.KindBefore = (_, kind) => kind == "cdr" ? "session" : null;
+        await _rig.Context.Database.WriteAsync(
+            db => outbox.Mark(db, BridgeRig.Name, "session", "a", OutboxPriority.Live));
+
+        await MarkAsync("a", "b");
+        await Eventually.UntilAsync(() => outbox.CountMoney(BridgeRig.Name) < 2);
+        string[] early = [.. _backend.Urls];
+        session.SetResult(succeeds ? null : new OcpiResponse(OcpiOutcome.Rejected));
+
+        Assert.Equal([$"{Origin}/cdrs/b"], early);
+        await Eventually.UntilAsync(() => outbox.CountMoney(BridgeRig.Name) == 0);
+    }
+
+    [Theory]
     [InlineData(200, 2001)]
     [InlineData(503, 3000)]
     public async Task A_failing_object_is_listed_kept_and_holds_up_no_other(int http, int status)

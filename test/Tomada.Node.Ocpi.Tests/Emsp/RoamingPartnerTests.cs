@@ -74,6 +74,8 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         await _world.WaitForDebtAsync(Abc, 22 + 33 + 22);
         Assert.Empty(Own.State.Cdrs.Values);
 
+        Assert.DoesNotContain("RESERVABLE", $"{(await hub.PullAsync(Abc, "locations")).Single()}");
+
         // A party cannot end its own suspension.
         const string Info = "receiver/hubclientinfo/FR/ABC";
         Assert.NotNull(await hub.SendAsync(

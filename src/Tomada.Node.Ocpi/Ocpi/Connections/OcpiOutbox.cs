@@ -70,6 +70,10 @@ internal sealed class OcpiOutbox
 
     private long Now => _clock.GetUtcNow().ToUnixTimeMilliseconds();
 
+    /// <summary>Returns the kind whose mark with the same key must be tried first, or null.
+    /// </summary>
+    public Func<OcpiConnection, string, string?> KindBefore { get; set; } = (_, _) => null;
+
     /// <summary>Sets the sender of a kind, which is one word such as <c>cdr</c>.</summary>
     public void Register(string kind, OutboxSender sender) => _senders[kind] = sender;
 
@@ -165,7 +169,8 @@ internal sealed class OcpiOutbox
                 {
                     next = Math.Min(next, mark.Due);
                 }
-                else if (sending.Count < room && !sending.ContainsKey((mark.Kind, mark.Key)))
+                else if (sending.Count < room && !sending.ContainsKey((mark.Kind, mark.Key))
+                    && !WaitsForOther(partner, mark))
                 {
                     Task send = Task.Run(() => SendAsync(partner, mark, ct), ct);
                     sending[(mark.Kind, mark.Key)] = send;
@@ -176,6 +181,11 @@ internal sealed class OcpiOutbox
 
         return TimeSpan.FromMilliseconds(next - now);
     }
+
+    private bool WaitsForOther(OcpiPartner partner, StoredMark mark) =>
+        KindBefore(partner.Connection, mark.Kind) is { } first && _database.Read(db => db.Number(
+            $"SELECT count(*) FROM outbox{Row} AND failures = 0",
+            partner.Name, first, mark.Key)) > 0;
 
     private List<StoredMark> Load(string connection, OutboxPriority priority) =>
         _database.Read(db => db.Select(

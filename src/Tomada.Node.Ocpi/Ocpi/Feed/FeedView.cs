@@ -123,6 +123,11 @@ internal sealed class FeedView(
             Locations211.RemoveUnnamedConnectors(json);
         }
 
+        foreach (JsonNode? evse in connection.IsOutside ? json["evses"]!.AsArray() : [])
+        {
+            (evse!["capabilities"] as JsonArray)?.RemoveAll(each => (string?)each == "RESERVABLE");
+        }
+
         json.Insert(0, "country_code", party.CountryCode);
         json.Insert(1, "party_id", party.PartyId);
         return json;

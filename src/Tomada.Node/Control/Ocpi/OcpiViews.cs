@@ -74,7 +74,7 @@ internal static class OcpiViews
             connection.Endpoints.IsEmpty ? null : connection.Version.Number(),
             connection.BusinessName,
             OcpiOrigins.Parse(connection.VersionsUrl)?.GetLeftPart(UriPartial.Path),
-            [.. connection.Roles.Select(each => each.ToString())],
+            [.. connection.Roles.Select(x => connection.HubParty is { } y ? $"HUB {y}" : $"{x}")],
             [
                 .. connection.Endpoints.Where(each => each.Module != ModuleIds.Credentials)
                     .Select(each => $"{each.Module} {Upper(each.Side)}"),

@@ -47,7 +47,7 @@
       {#if isAtLimit(row)}<Badge text={$t('limit.reached')} tone="bad" />{/if}
     {:else if key === 'plan'}{visible(row.plan ?? $t('plan.same'))}
     {:else if key === 'connection'}<a href={partyLink(row.connection, row.party)}>{row.connection}</a>
-    {:else if key === 'unpaid'}{row.unpaid.map((each) => $cash(each)).join(' · ') || '—'}
+    {:else if key === 'unpaid'}{row.unpaid.length === 0 ? '—' : row.unpaid.map((each) => $cash(each)).join(' · ')}
     {:else}{row.limit ? $cash(row.limit) : '—'}{/if}
   {/snippet}
 </Table>
