@@ -179,8 +179,9 @@ internal sealed class OcpiHandshake(
 
     private JsonObject Describe(OcpiConnection connection, string token)
     {
-        string? name = members()
-            .FirstOrDefault(x => connection.IsOutside && x.Company == connection.GuestsOf)?.Name;
+        string? name = connection.IsOutside
+            ? members().FirstOrDefault(each => each.Company == connection.GuestsOf)?.Name
+            : null;
 
         // From OCPI 2.3.0 on, a hub has no role of its own, and lists the parties behind it.
         bool listsMembers = connection is { IsHub: true, Version: >= OcpiVersion.V230 };
