@@ -32,7 +32,7 @@ internal sealed class RetailRows(SessionSources sources)
             return row;
         }
 
-        DriverSession? session = emsp.Find(leg);
+        DriverSession? session = sources.FindSession(leg);
         DriverLeg? reserved = row.Kind == "AD_HOC" ? null : emsp.Plans.FindLeg(leg);
         if ((session?.Plan ?? reserved?.Plan) is not { } plan)
         {

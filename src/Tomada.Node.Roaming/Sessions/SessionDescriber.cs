@@ -212,7 +212,7 @@ internal sealed class SessionDescriber(SessionSources sources)
             return row;
         }
 
-        DriverSession? session = sources.Emsp?.Find(own);
+        DriverSession? session = sources.FindSession(own);
         string? driver = session?.Driver ?? sources.CarOf(own.Trip);
         return row with
         {

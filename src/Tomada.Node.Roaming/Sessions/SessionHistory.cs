@@ -19,12 +19,22 @@ namespace Tomada.Node.Sessions;
 internal sealed class SessionHistory(
     SessionSources sources, SessionQuery query, int pageSize = SessionHistoryLimits.RecordsPerPage)
 {
+    private const long ClockMarginMs = 3_600_000;
+
     private readonly int _tripsMax = pageSize;
-    private readonly SessionDescriber _describer = new(sources);
+    private readonly Dictionary<LegId, DriverSession> _known = [];
     private readonly List<SessionRowAnswer> _rows = [];
 
     /// <summary>The ad hoc sessions that one page reads for each role.</summary>
     public int Limit { get; init; } = pageSize;
+
+    /// <summary>Also reads the records of the 30 days before the query, in case a corrected start
+    /// has not reached one of them.</summary>
+    public bool IsThorough { get; init; } = true;
+
+    private SessionSources Sources => field ??= sources with { Known = _known };
+
+    private SessionDescriber Describer => field ??= new(Sources);
 
     /// <summary>Reads one page. Call it once.</summary>
     /// <param name="at">The page.</param>
@@ -40,7 +50,7 @@ internal sealed class SessionHistory(
             [
                 .. _rows.Where(each => query.Matches(each, sources))
                     .OrderByDescending(each => each.StartedAt)
-                    .Select(new RetailRows(sources).Add),
+                    .Select(new RetailRows(Sources).Add),
             ],
             sources.History.Index.From(HistoryPart.Retired) <= 1,
             next.IsEnd ? null : next.ToString());
@@ -74,7 +84,7 @@ internal sealed class SessionHistory(
             if (trip.Trip.Home == sources.Self
                 || trip.Trip.Legs.Any(leg => leg.Request.Evse.Company == sources.Self))
             {
-                _rows.AddRange(_describer.Describe(trip));
+                _rows.AddRange(Describer.Describe(trip));
             }
         }
 
@@ -92,37 +102,47 @@ internal sealed class SessionHistory(
         IEnumerable<TripId> billed =
             sources.Emsp?.Reserved(driver, fromMs, untilMs).Select(each => each.Leg.Trip) ?? [];
         _rows.AddRange(sources.TripsOf(driver).Union(billed).Select(sources.History.Trip)
-            .OfType<RetiredTrip>().SelectMany(_describer.Describe));
+            .OfType<RetiredTrip>().SelectMany(Describer.Describe));
     }
 
     private long AddDrivers(long before)
     {
+        Timestamp? from = IsThorough ? EarliestStart() : query.From;
         List<DriverSession> found = sources.Emsp?.List(
-            new DriverFilter(query.Driver, null, EarliestStart(), query.Until, before, Limit))
-            ?? [];
-        _rows.AddRange(found.Select(_describer.Describe));
+            new DriverFilter(query.Driver, null, from, query.Until, before, Limit)) ?? [];
+        found.ForEach(each => _known[each.Leg] = each);
+        _rows.AddRange(found.Select(Describer.Describe));
         return found.Count == Limit ? found[^1].Number : 0;
     }
 
     private long AddVisitors(long before)
     {
         CompanyId? home = query.IsOwnDrivers ? sources.Self : null;
-        List<(long Sequence, CpoSession Session)> found = sources.Cpo?.List(
-            new CpoFilter(Home: home, Evse: query.Evse, From: EarliestStart(), Until: query.Until),
-            before, Limit) ?? [];
+        CpoFilter filter =
+            new(Home: home, Evse: query.Evse, From: EarliestStart(), Until: query.Until);
+        if (!IsThorough && query.From is { } from)
+        {
+            LedgerState state = sources.History.State;
+            long wallMs = state.Clock.ToEarliestWall(from, state.Genesis.Draft.Time).UnixMs;
+            filter = filter with { Active = new(from, wallMs - ClockMarginMs) };
+        }
+
+        List<(long Sequence, CpoSession Session)> found =
+            sources.Cpo?.List(filter, before, Limit) ?? [];
         _rows.AddRange(found.Select(each => each.Session)
             .Where(each => each is { State: not CpoState.Reserved, Reservation: null }
                 && !IsInEmspRecords(each))
-            .Select(_describer.Describe));
+            .Select(Describer.Describe));
         return found.Count == Limit ? found[^1].Sequence : 0;
     }
 
-    /// <summary>A record has the time of plugging in, and the billed start can be later.</summary>
+    /// <summary>A CPO records the time of plugging in, and the billed start can be later.
+    /// </summary>
     private Timestamp? EarliestStart() => query.From is { } from
         ? new Timestamp(Math.Max(0, from.UnixMs - LedgerLimits.SessionMsMax))
         : null;
 
     private bool IsInEmspRecords(CpoSession session) =>
         session.Home == sources.Self && session.Voucher is { } voucher
-        && sources.Emsp?.Find(voucher.Leg) is { HasStarted: true };
+        && Sources.FindSession(voucher.Leg) is { HasStarted: true };
 }

@@ -27,4 +27,10 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
 
     /// <summary>Returns the name of a car's driver, or null.</summary>
     public Func<string, string?> NameOf { get; init; } = _ => null;
+
+    /// <summary>The sessions that a page has already read from <see cref="Emsp"/>.</summary>
+    public IReadOnlyDictionary<LegId, DriverSession>? Known { get; init; }
+
+    public DriverSession? FindSession(LegId leg) =>
+        Known?.GetValueOrDefault(leg) ?? Emsp?.Find(leg);
 }

@@ -110,14 +110,14 @@ internal sealed class SessionHistoryEndpoints(
         context,
         s_page.Parse(context, SessionCursor.Parse, "the `next` field of a page")
             ?? SessionCursor.First,
-        HorizonMs);
+        isThorough: false);
 
     private async Task<SessionTotalsAnswer> SumAsync(HttpContext context)
     {
         SessionTotalsAnswer sum = SessionTotals.None;
         for (SessionCursor at = SessionCursor.First; !at.IsEnd;)
         {
-            SessionHistoryAnswer page = await ReadPageAsync(context, at, HorizonMs);
+            SessionHistoryAnswer page = await ReadPageAsync(context, at, isThorough: false);
             sum = SessionTotals.Add(sum, page, ledger.Self);
             at = page.Next is null ? default : SessionCursor.Parse(page.Next);
         }
@@ -129,7 +129,7 @@ internal sealed class SessionHistoryEndpoints(
         history => Find(history, s_id.Text(context) ?? ""), context.RequestAborted);
 
     private Task<SessionHistoryAnswer> ReadPageAsync(
-        HttpContext context, SessionCursor page, long horizonMs)
+        HttpContext context, SessionCursor page, bool isThorough)
     {
         SessionQuery query = new(
             s_from.Parse(context, Timestamp.Parse, Timestamp.Codec.Allowed),
@@ -148,8 +148,11 @@ internal sealed class SessionHistoryEndpoints(
         const int max = SessionHistoryLimits.RecordsPerPage;
         int limit = (int)Math.Clamp(s_limit.Number(context) ?? max, 1, max);
         return histories.ReadAsync(
-            history => new SessionHistory(drivers.Records.In(history), query) { Limit = limit }
-                .Read(page, horizonMs),
+            history => new SessionHistory(drivers.Records.In(history), query)
+            {
+                Limit = limit,
+                IsThorough = isThorough || query.Driver is not null,
+            }.Read(page, isThorough ? LongestHorizonMs : HorizonMs),
             context.RequestAborted);
     }
 
@@ -158,7 +161,7 @@ internal sealed class SessionHistoryEndpoints(
     private async Task SendFileAsync(HttpContext context)
     {
         SessionHistoryAnswer page =
-            await ReadPageAsync(context, SessionCursor.First, LongestHorizonMs);
+            await ReadPageAsync(context, SessionCursor.First, isThorough: true);
         string name = $"{ledger.Self}-sessions{(page.Complete ? "" : "-incomplete")}.csv";
         context.Response.ContentType = "text/csv; charset=utf-8";
         context.Response.Headers.ContentDisposition = $"attachment; filename={name}";
@@ -174,7 +177,7 @@ internal sealed class SessionHistoryEndpoints(
             }
 
             page = await ReadPageAsync(
-                context, SessionCursor.Parse(page.Next), LongestHorizonMs);
+                context, SessionCursor.Parse(page.Next), isThorough: true);
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using System.Net.Http.Headers;
 using Tomada.Api.Control;
 using Tomada.Common;
@@ -190,6 +191,10 @@ internal sealed class SessionsBench(SessionsNetwork network, SessionsOptions opt
             catch (HttpRequestException failed)
             {
                 BenchRun.Say($"Cannot time {address}: {failed.Message}");
+                if (failed.StatusCode == HttpStatusCode.InternalServerError)
+                {
+                    _results.Add(Criterion.Exactly($"failed-{role}-{page}", 1, 0, "pages", ""));
+                }
             }
         }
     }

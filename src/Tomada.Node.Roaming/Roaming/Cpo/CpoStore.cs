@@ -18,7 +18,15 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <param name="Until">The start is before this.</param>
 internal sealed record SessionFilter(
     CpoState? State = null, bool NeedsReview = false, CompanyId? Home = null, EvseId? Evse = null,
-    Timestamp? From = null, Timestamp? Until = null);
+    Timestamp? From = null, Timestamp? Until = null)
+{
+    public ActiveSince? Active { get; init; }
+}
+
+/// <summary>Selects the sessions that are open, or have started or changed since a time.</summary>
+/// <param name="Ledger">That time on the ledger's clock.</param>
+/// <param name="WallMs">That time on the wall clock, in Unix ms.</param>
+internal readonly record struct ActiveSince(Timestamp Ledger, long WallMs);
 
 /// <summary>The sessions of one day and currency that delivered energy off the ledger.</summary>
 /// <param name="Day">The day on which they ended, as in <see cref="DaySum"/>.</param>

@@ -18,7 +18,7 @@
   import Driver from './Driver.svelte';
   import {
     boundsOf, directionOf, isEstimate, loadPages, monthName, pagesPerLoad, recentMonths, sessionLink,
-    states, toneOf, type Row,
+    states, toneOf, totalsPace, type Row,
   } from './history';
   import { label as nameOf, t } from './sessions.texts';
 
@@ -67,8 +67,9 @@
   }, 20_000);
   const summed = resource(async (signal) => {
     const asked = await readQuery(signal);
-    return { asked, ...await control.get('/session-history/totals', signal, asked.values) };
-  }, 20_000);
+    const patient = control.within(totalsPace.timeoutMs);
+    return { asked, ...await patient.get('/session-history/totals', signal, asked.values) };
+  }, 20_000, totalsPace.restFactor);
   // The table stays while a filter changes, because its search field has the focus.
   const history = {
     get data() { return loaded.data?.asked.scope === scope ? loaded.data : undefined; },

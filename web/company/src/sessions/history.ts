@@ -16,6 +16,9 @@ export type Direction = 'own' | 'out' | 'in';
 /** A query loads this many pages by itself. Staff request the rest with a button. */
 export const pagesPerLoad = 10;
 
+/** The node reads every session of a range for its totals, so they can take long and must not keep it busy. */
+export const totalsPace = { timeoutMs: 600_000, restFactor: 20 };
+
 export const sessionLink = (id: string): string => link(['sessions', ...id.split('/')]);
 
 export function directionOf(row: Row, self: string): Direction {
