@@ -22,6 +22,20 @@ public static class NoShowPolicy
             ? new CreditCdr(id, Money.Zero(fee.Penalty.Currency))
             : null;
 
+    /// <summary>Lists the legs at a session's location whose fee stands, although the session may
+    /// be their holder's.</summary>
+    public static IEnumerable<LegId> ListDisproved(
+        LedgerState state, CpoSession session, IReadOnlySet<EvseId> location) =>
+        from fee in state.Of(Tables.BrokenLegs).Values
+        where state.Edition.CorrectsCharges && fee.Home == session.Home
+        where CreateCredit(state, fee.Leg) is not null
+        let leg = state.FindLeg(fee.Leg)
+        where leg is not null && location.Contains(leg.Request.Evse)
+        where leg.Request.Window.From.Since(session.Start) <= ChargingLimits.HolderEarlyMax
+        where HolderPolicy.MayBeOfHolder(state.Trips[fee.Leg.Trip], leg, session)
+        where HolderPolicy.ExcuseOf(state, leg, session) != LegExcuse.None
+        select fee.Leg;
+
     /// <summary>Returns the credit that is due for a leg that has ended, or null.</summary>
     /// <param name="state">The ledger, with the leg's trip even if it is archived.</param>
     /// <param name="id">The leg.</param>

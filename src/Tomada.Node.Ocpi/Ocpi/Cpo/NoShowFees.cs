@@ -64,7 +64,7 @@ internal static class NoShowFees
             {
                 mustRetry = true;
             }
-            else if (result?.Outcome?.IsApplied != true)
+            else if (result?.Outcome?.IsApplied != true && Stands(context.Ledger, fee.Leg))
             {
                 await context.Problems.RaiseAsync(new OcpiProblem(
                     cdr.Connection, Problem, cdr.Name,
@@ -78,4 +78,8 @@ internal static class NoShowFees
 
         return mustRetry ? Waiting : null;
     }
+
+    /// <summary>The session's own worker may have credited the fee meanwhile.</summary>
+    private static bool Stands(HandlerLedger ledger, LegId id) =>
+        NoShowPolicy.CreateCredit(ledger.StateWith(id), id) is not null;
 }

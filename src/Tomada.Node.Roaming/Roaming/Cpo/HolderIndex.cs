@@ -14,6 +14,16 @@ internal sealed class HolderIndex(CpoStore store)
     private readonly Lock _gate = new();
     private readonly Dictionary<LegId, CpoSession[]> _sessions = [];
 
+    /// <summary>Lists the EVSEs at the location of one, including that one.</summary>
+    public static IEnumerable<EvseId> ListNeighbors(HandlerLedger ledger, EvseId id)
+    {
+        LedgerState state = ledger.State();
+        IEnumerable<PutEvse>? location = state.Evses.TryGetValue(id, out Evse? evse)
+            ? ledger.Locations(state).ById.GetValueOrDefault(evse.Published.Location)?.Evses
+            : null;
+        return location?.Select(each => each.Evse) ?? [id];
+    }
+
     public IReadOnlyList<CpoSession> Of(LegId leg)
     {
         lock (_gate)
@@ -53,12 +63,9 @@ internal sealed class HolderIndex(CpoStore store)
         }
 
         Trip trip = state.Trips[id.Trip];
-        IEnumerable<PutEvse>? location = state.Evses.TryGetValue(request.Evse, out Evse? evse)
-            ? ledger.Locations(state).ById.GetValueOrDefault(evse.Published.Location)?.Evses
-            : null;
         long earlyMs = (long)ChargingLimits.HolderEarlyMax.TotalMilliseconds;
         TimeWindow starts = new(new(request.Window.From.UnixMs - earlyMs), request.Window.Until);
-        foreach (CpoSession session in (location?.Select(each => each.Evse) ?? [request.Evse])
+        foreach (CpoSession session in ListNeighbors(ledger, request.Evse)
             .SelectMany(each => store.ListStarted(each, starts))
             .Where(each => HolderPolicy.MayBeOfHolder(trip, leg, each)))
         {
