@@ -1,8 +1,10 @@
+using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sessions;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using static Tomada.Node.Roaming.Tests.Emsp.EmspWorld;
@@ -130,6 +132,42 @@ public sealed class DriverBillTests : IAsyncDisposable
 
         await _world.Service.Bills.CreditAsync("b", Owner, sold.Id, Brl(9_000), Stop);
         Assert.EndsWith(",-6.00,BRL\r\n", await ExportAsync(s_november.Plus(2)));
+    }
+
+    [Fact]
+    public async Task An_adjustment_that_arrives_before_its_charge_still_reaches_the_driver()
+    {
+        Sold sold = await ChargeAsync("ana", 8);
+        MissReservation("ana");
+        await PassOnAsync(_sold[^1], to: 0);
+
+        await FollowAsync();
+        await PassOnAsync(_sold[^1], to: 0);
+
+        Assert.Equal(Brl(sold.Owed), (await Bills.SumAsync(s_november, Stop)).Totals[0].Total);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task An_adjustment_during_the_upgrade_refunds_what_was_billed_before(int tries)
+    {
+        Sold sold = await ChargeAsync("ana", 8);
+        await FollowAsync();
+        Pass(10 * s_day);
+        await _world.RestartAsync(meanwhile: () =>
+        {
+            using var db = SqliteFiles.Connect(_world.DriversFile, SqliteOpenMode.ReadWrite);
+            db.RunScript("DELETE FROM bill_lines; DELETE FROM bill_marks;");
+            db.Execute("INSERT INTO bill_marks SELECT NULL, leg, NULL, ?1, 0 FROM sessions", tries);
+        });
+
+        await PassOnAsync(sold, to: 500);
+        await Bills.CatchUpAsync(Stop);
+        await PassOnAsync(sold, to: 500);
+
+        Assert.EndsWith(",-15.00,BRL\r\n", await ExportAsync(Bills.Current));
+        Assert.EndsWith(",20.00,BRL\r\n", await ExportAsync(s_november));
     }
 
     [Fact]
@@ -289,6 +327,9 @@ public sealed class DriverBillTests : IAsyncDisposable
                 break;
         }
     }
+
+    private Task PassOnAsync(Sold sold, long to) => _world.Service.Bills.PassOnAsync(
+        [new(Owner, Home, _world.Now, new(sold.Id, 1, 2, Brl(sold.Owed), Brl(to), []))], Stop);
 
     private async Task DisputeAsync(Sold sold, Money admitted, bool isCredited)
     {

@@ -51,6 +51,8 @@ internal sealed class EmspWorld : IAsyncDisposable
 
     public FakeCards Cards { get; } = new(Home);
 
+    public string DriversFile => Path.Combine(_folder, "drivers.db");
+
     public EmspService Service { get; private set; }
 
     public ConcurrentDictionary<LegId, DriverLeg> Legs { get; } = [];

@@ -50,15 +50,17 @@ internal sealed class BillRows(SqliteConnection connection)
     /// <summary>Marks a leg. A change that is not booked yet keeps its time.</summary>
     /// <param name="leg">The leg.</param>
     /// <param name="now">The ledger's time.</param>
-    /// <param name="isChange">False for a mere check, which must not move a session that an earlier
-    /// release has billed into the current month.</param>
+    /// <param name="isChange">False for a check or a credit, which must not move a session that an
+    /// earlier release has billed into the current month.</param>
     public void Mark(LegId leg, Timestamp now, bool isChange = true)
     {
-        BillMark? old =
-            connection.Select(SelectMarks + " WHERE leg = ?1", ReadMark, $"{leg}").FirstOrDefault();
+        BillMark? old = FindMark(leg);
         bool keepsTime = old is { Tries: 0 } || (old is { Since: null } && !isChange);
         Renew(leg, keepsTime ? old!.Since : now, 0);
     }
+
+    public BillMark? FindMark(LegId leg) =>
+        connection.Select(SelectMarks + " WHERE leg = ?1", ReadMark, $"{leg}").FirstOrDefault();
 
     public List<BillMark> ListDue(long after, Timestamp now, int limit) => connection.Select(
         SelectMarks + " WHERE number > ?1 AND retry_ms <= ?2 ORDER BY number LIMIT ?3",

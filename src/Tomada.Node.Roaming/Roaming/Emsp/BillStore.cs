@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Primitives;
@@ -7,6 +9,31 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <summary>Gives access to the stored bills of the company's drivers. Thread-safe.</summary>
 internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
 {
+    private readonly ConcurrentDictionary<Digest, bool> _passedOn = [];
+
+    /// <summary>
+    /// Applies the credits outside the ledger to the drivers' bills and to the CPO's revenue. Call
+    /// it regularly, because a credit can arrive before the node knows its charge.
+    /// </summary>
+    public async Task PassOnAsync(IEnumerable<IssuedCredit> credits, CancellationToken ct)
+    {
+        foreach (IssuedCredit each in credits.Where(x => !_passedOn.GetValueOrDefault(x.Id)))
+        {
+            (string id, ChargeCredit terms) = ($"{each.Id}", each.Terms);
+            Money amount = terms.From - terms.To;
+            if (each.Seller == ledger.Self)
+            {
+                await WriteAsync(rows => rows.AddCredit(id, terms.Charge, amount), ct);
+                _passedOn[each.Id] = true;
+            }
+            else if (!terms.IsPenalty && store.Read(rows => CanRefund(rows, terms.Charge.Leg)))
+            {
+                await CreditAsync(id, each.Seller, terms.Charge, amount, ct);
+                _passedOn[each.Id] = true;
+            }
+        }
+    }
+
     /// <summary>
     /// Passes a credit from outside the ledger on to the driver, in the current month. The
     /// driver's amount falls by the same share as the charge, and never below zero.
@@ -25,12 +52,11 @@ internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
         return store.WriteAsync(
             rows =>
             {
-                CompanyId? owner = rows.Find(charge.Leg)?.Owner
-                    ?? rows.Bills.FindLast(charge.Leg)?.Sale.Evse.Company;
-                bool isNew = owner == cpo && rows.Bills.AddCredit(adjustment, charge, credited);
+                bool isNew = FindCpo(rows, charge.Leg) == cpo
+                    && rows.Bills.AddCredit(adjustment, charge, credited);
                 if (isNew)
                 {
-                    rows.Bills.Mark(charge.Leg, ledger.Now());
+                    rows.Bills.Mark(charge.Leg, ledger.Now(), isChange: false);
                 }
 
                 return isNew;
@@ -54,4 +80,12 @@ internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
                 return true;
             },
             ct);
+
+    private static CompanyId? FindCpo(SessionRows rows, LegId leg) =>
+        rows.Find(leg)?.Owner ?? rows.Bills.FindLast(leg)?.Sale.Evse.Company;
+
+    /// <summary>A session that an earlier release has billed needs its line first. Otherwise the
+    /// credit would only lower that line, and the driver would get no refund.</summary>
+    private static bool CanRefund(SessionRows rows, LegId leg) => FindCpo(rows, leg) is not null
+        && rows.Bills.FindMark(leg) is not { Since: null, Tries: < EmspLimits.RefundWaitTries };
 }

@@ -92,6 +92,10 @@ internal static class EmspLimits
     /// driver sees older values until the CPO's next report.</summary>
     public static TimeSpan ProgressSaveInterval { get; } = TimeSpan.FromMinutes(5);
 
+    /// <summary>How many attempts to price a session of an earlier release its refund waits for.
+    /// After that, the credit only lowers the session's amount.</summary>
+    public const int RefundWaitTries = 12;
+
     /// <summary>How long a session is kept, so that the company can bill its driver.</summary>
     public static TimeSpan SessionKept { get; } = TimeSpan.FromDays(400);
 

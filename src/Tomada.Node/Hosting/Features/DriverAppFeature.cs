@@ -1,4 +1,3 @@
-using Tomada.Charging;
 using Tomada.Node.Agreements;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
@@ -16,7 +15,6 @@ using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sessions;
 using Tomada.Node.Storage;
-using Tomada.Primitives;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -73,31 +71,11 @@ internal sealed class DriverAppFeature(
             new(app.Ledger, app.Emsp.Bills, () => app.Records.In(app.Histories.Current));
         Supervisor workers = node.GetRequiredService<Supervisor>();
         workers.Add(bills.CreateWorker());
-        workers.Add(PassOnCredits(node.GetRequiredService<AgreementStore>(), app.Emsp.Bills));
-        return bills;
-    }
-
-    /// <summary>A credit outside the ledger lowers the driver's bill and the CPO's revenue too.
-    /// </summary>
-    private static Worker PassOnCredits(AgreementStore agreements, BillStore bills)
-    {
-        HashSet<Digest> done = [];
+        AgreementStore agreements = node.GetRequiredService<AgreementStore>();
         TimeSpan period = SessionHistoryLimits.BookingInterval;
-        return Worker.Every("credits for drivers", period, PassOnAsync, new(period, period));
-
-        async Task PassOnAsync(CancellationToken ct)
-        {
-            foreach (IssuedCredit each in agreements.Credits
-                .Where(x => x.Seller == agreements.Self || !x.Terms.IsPenalty)
-                .Where(x => !done.Contains(x.Id)))
-            {
-                (string id, ChargeCredit terms) = ($"{each.Id}", each.Terms);
-                Money amount = terms.From - terms.To;
-                await (each.Seller == agreements.Self
-                    ? bills.WriteAsync(rows => rows.AddCredit(id, terms.Charge, amount), ct)
-                    : bills.CreditAsync(id, each.Seller, terms.Charge, amount, ct));
-                done.Add(each.Id);
-            }
-        }
+        workers.Add(Worker.Every(
+            "credits for drivers", period, ct => app.Emsp.Bills.PassOnAsync(agreements.Credits, ct),
+            new(period, period)));
+        return bills;
     }
 }
