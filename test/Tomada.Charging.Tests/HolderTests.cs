@@ -60,6 +60,21 @@ public class HolderTests
     }
 
     [Fact]
+    public void A_holder_who_replaces_the_reservation_while_charging_holds_the_new_one()
+    {
+        Site site = new();
+        CpoSession session = site.Charge(2_000);
+        LegId old = site.Id with { Trip = new(Digest.Zero) };
+        session = session with { Grant = session.Grant! with { InPlaceOf = old } };
+        Trip replacement = site.Trip with { Replaces = old.Trip };
+
+        Assert.True(HolderPolicy.MayBeOfHolder(replacement, site.Leg, session));
+        Assert.False(HolderPolicy.MayBeOfHolder(site.Trip, site.Leg, session));
+        Assert.False(HolderPolicy.MayBeOfHolder(
+            replacement with { ProposedAt = Site.At(31) }, site.Leg, session));
+    }
+
+    [Fact]
     public void A_driver_may_be_the_holder_until_the_eMSP_rules_that_out()
     {
         Site site = new();

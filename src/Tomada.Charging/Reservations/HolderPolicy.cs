@@ -54,7 +54,9 @@ public static class HolderPolicy
         }
 
         LegId id = new(trip.Id, leg.Number);
-        if (grant.InPlaceOf is { } held)
+
+        // The eMSP is not asked again if the holder replaces the reservation during the session.
+        if (grant.InPlaceOf is { } held && held.Trip != trip.Replaces)
         {
             return held == id;
         }
