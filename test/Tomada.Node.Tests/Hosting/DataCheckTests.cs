@@ -217,6 +217,18 @@ public sealed class DataCheckTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Recovery_misses_other_members_only_if_the_node_knows_of_any()
+    {
+        const string Finding = "No other member responds.";
+        (InProcessNode alone, InProcessNode seeded) = (_network.Add(), _network.Add());
+        await alone.StartAsync(Stop);
+        await alone.StopAsync();
+
+        Assert.DoesNotContain(Finding, (await RecoverAsync(new(alone.Data))).Findings);
+        Assert.Contains(Finding, (await RecoverAsync(new(seeded.Data))).Findings);
+    }
+
+    [Fact]
     public void Copied_keys_wait_for_their_original_and_new_keys_do_not()
     {
         using TempDirectory data = new();

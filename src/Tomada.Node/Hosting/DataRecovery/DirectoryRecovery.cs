@@ -123,9 +123,16 @@ public sealed class DirectoryRecovery(
         MemberReport report = await MemberProbe.AskAsync(
             holder.Folder, holder.Config,
             [.. _copies.Holders.SelectMany(each => each.Addresses).Distinct()], mark, wall, stop);
-        _findings.Add(report.Members is []
-            ? "No other member responds."
-            : $"Other members that respond: {string.Join(", ", report.Members)}.");
+        if (report.Members is not [])
+        {
+            _findings.Add($"Other members that respond: {string.Join(", ", report.Members)}.");
+        }
+        else if (_copies.Holders.Exists(each => each.Addresses.Distinct().Count() > 1))
+        {
+            // The only member of a network knows no address but its own.
+            _findings.Add("No other member responds.");
+        }
+
         return (report.Original, report.HasNewer);
     }
 
