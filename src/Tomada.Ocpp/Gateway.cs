@@ -292,8 +292,8 @@ public sealed class Gateway
         try
         {
             return new FileStream(
-                Path.Combine(Folder, "gateway.lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite,
-                FileShare.None);
+                Path.Combine(Folder, GatewayDatabase.LockFileName), FileMode.OpenOrCreate,
+                FileAccess.ReadWrite, FileShare.None);
         }
         catch (Exception taken) when (taken is IOException or UnauthorizedAccessException)
         {

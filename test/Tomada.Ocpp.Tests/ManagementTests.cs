@@ -97,6 +97,21 @@ public class ManagementTests
     }
 
     [Fact]
+    public async Task The_list_shows_that_the_gateway_is_down()
+    {
+        const string Down = "The gateway is not running";
+        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        string[] list = ["ocpp", "list", "--data", world.Folder];
+        Assert.DoesNotContain(
+            Down, (await InProcessCommand.RunAsync(list, Ct)).Output, StringComparison.Ordinal);
+
+        await world.HandOverAsync();
+
+        Assert.Contains(
+            Down, (await InProcessCommand.RunAsync(list, Ct)).Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Any_request_reaches_many_stations_and_each_has_its_own_result()
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync(2);

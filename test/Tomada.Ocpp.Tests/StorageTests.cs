@@ -200,9 +200,12 @@ public sealed class StorageTests : IDisposable
         Assert.Equal(8, new TransactionStore(Records, 1, damaged).NextNumber);
     }
 
-    [Fact]
-    public void A_changed_byte_is_reported_as_damage()
+    [Theory]
+    [InlineData("other-file", "Stop the node, and run 'tomada recover'")]
+    [InlineData(GatewayDatabase.CopyRequestName, "Move gateway.db* out")]
+    public void A_changed_byte_is_reported_as_damage_with_the_next_step(string file, string step)
     {
+        Write(file, "");
         Records.Write("meter-dc", "123456789");
         _store.Dispose();
         byte[] bytes = File.ReadAllBytes(StoredRecords.PathIn(_folder.Path));
@@ -210,7 +213,7 @@ public sealed class StorageTests : IDisposable
         File.WriteAllBytes(StoredRecords.PathIn(_folder.Path), bytes);
 
         Assert.Contains(
-            "tomada recover", Assert.Throws<GatewayConfigException>(Open).Message,
+            $"gateway.db is damaged. {step}", Assert.Throws<GatewayConfigException>(Open).Message,
             StringComparison.Ordinal);
     }
 

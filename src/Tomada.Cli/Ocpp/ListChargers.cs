@@ -25,7 +25,8 @@ internal static class ListChargers
         Command command = new("list", Help) { data, json };
         command.SetAction(async (parsed, stop) =>
         {
-            ChargerAnswer[] all = ChargerList.Read(parsed.GetRequiredValue(data).FullName);
+            string directory = parsed.GetRequiredValue(data).FullName;
+            ChargerAnswer[] all = ChargerList.Read(directory);
             string[][] rows =
             [
                 ["station", "protocol", "last message", "model and firmware", "EVSEs"],
@@ -41,6 +42,13 @@ internal static class ListChargers
                 {
                     Console.WriteLine($"  {line}");
                 }
+            }
+
+            if (all.Length > 0 && ChargerList.IsGatewayDown(directory))
+            {
+                Console.WriteLine("The gateway is not running, so no station can connect.");
+                Console.WriteLine(
+                    "Start the node or 'tomada ocpp'. If the node runs, see 'tomada doctor'.");
             }
 
             await ChargerCommand.WriteJsonAsync(parsed.GetValue(json), all, stop);

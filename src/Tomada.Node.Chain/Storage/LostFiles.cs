@@ -106,7 +106,7 @@ internal static class LostFiles
             Revision.KeepRecordsBeside(path);
             Revision.NoteDamage(path);
             if (setsAside && spec == GatewayDatabase.Spec && DataLock.IsLocked(
-                Path.Combine(dataDirectory, GatewayDatabase.Folder, "gateway.lock")))
+                Path.Combine(dataDirectory, GatewayDatabase.Folder, GatewayDatabase.LockFileName)))
             {
                 throw UserException.Configuration(
                     $"{path} is in use. Stop 'tomada ocpp', and run this command again.");

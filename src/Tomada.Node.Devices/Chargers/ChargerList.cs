@@ -1,5 +1,7 @@
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 using Tomada.Ocpp;
 
 namespace Tomada.Node.Chargers;
@@ -16,6 +18,15 @@ public static class ChargerList
             ? [.. GatewayFile.Load(file).Chargers.Where(each => id is null || each.Id == id)
                 .Select(each => Describe(each, file))]
             : [];
+    }
+
+    /// <summary>Returns whether no gateway runs. The lock of one on another machine may not be
+    /// visible here, so that one never counts as down.</summary>
+    public static bool IsGatewayDown(string dataDirectory)
+    {
+        string folder = Path.Combine(dataDirectory, GatewayDatabase.Folder);
+        return !GatewayDatabase.IsRemote(folder)
+            && !DataLock.IsLocked(Path.Combine(folder, GatewayDatabase.LockFileName));
     }
 
     /// <summary>Returns the station that serves an EVSE, and its folder.</summary>

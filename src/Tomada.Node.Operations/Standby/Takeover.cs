@@ -170,7 +170,7 @@ internal static partial class Takeover
     private static string[] FindForeignFolders(PairNode node)
     {
         if (!node.Role.HasGateway && DataLock.IsLocked(
-            Path.Combine(node.DataDirectory, GatewayFolder, "gateway.lock")))
+            Path.Combine(node.DataDirectory, GatewayFolder, GatewayDatabase.LockFileName)))
         {
             node.Save(node.Role with { HasGateway = true });
         }

@@ -13,6 +13,7 @@ internal static class GatewayDatabase
 {
     public const string Folder = "ocpp";
     public const string FileName = "gateway.db";
+    public const string LockFileName = "gateway.lock";
     public const string HostFileName = "gateway.host";
     public const string CopyRequestName = "copy-records";
     public const string CopyName = "records.json";
@@ -116,7 +117,7 @@ internal static class GatewayDatabase
             throw new IOException(failure.SqliteErrorCode == raw.SQLITE_BUSY
                 ? $"{path} may be open on the gateway's previous machine. Stop the node, start "
                     + "the gateway, and then start the node again."
-                : $"Cannot open {path}: {failure.Message} {Database.AdviceFor(failure)}");
+                : $"Cannot open {path}: {failure.Message} {Database.AdviceFor(failure)}", failure);
         }
     }
 

@@ -1,3 +1,4 @@
+using Microsoft.Data.Sqlite;
 using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.Sqlite;
@@ -22,6 +23,13 @@ internal static class GatewayTables
             WHERE name IS NOT NULL;
         """;
 
+    // 'tomada recover' on the node's machine does not repair a database on another one.
+    private const string AfterDamage = "Move gateway.db* out of its folder, and start the gateway "
+        + "again. It then loads its copies of the transactions. See docs/how-to/ocpp.md.";
+
+    private const string AfterLoss =
+        "Delete the folder 'revisions' beside it, and restart the gateway.";
+
     public static DatabaseSpec Spec { get; } =
         (GatewayDatabase.Spec with { FileName = GatewayDatabase.FileName }).WithSteps(Schema);
 
@@ -43,7 +51,8 @@ internal static class GatewayTables
                     Revision.NoteDamage(path);
                     RestoredNumbers.Skip(folder, options.Wall.GetUtcNow());
                     warn($"{path} was missing or replaced. The stop of each transaction that it "
-                        + $"lacks is listed for staff. {DatabaseSpec.Advice}");
+                        + "lacks is listed for staff. "
+                        + (HasRemoteNode() ? AfterLoss : DatabaseSpec.Advice));
                 }
 
                 return database;
@@ -54,10 +63,18 @@ internal static class GatewayTables
                 throw;
             }
         }
+        catch (Exception failure)
+            when (failure.InnerException is SqliteException cause && SqliteFiles.IsMalformed(cause))
+        {
+            throw new GatewayConfigException(
+                $"{path} is damaged. {(HasRemoteNode() ? AfterDamage : DatabaseSpec.Advice)}");
+        }
         catch (Exception failure) when (Files.IsFailure(failure)
             || failure is DataDirectoryException or StoreFailedException)
         {
             throw new GatewayConfigException(failure.Message);
         }
+
+        bool HasRemoteNode() => !options.IsEmbedded && GatewayDatabase.AreCopiesRequested(folder);
     }
 }
