@@ -71,9 +71,6 @@ public static class OcppLimits
     /// <summary>Mean power in W from which such a car counts as charging.</summary>
     public const int ParkedDrawW = 300;
 
-    /// <summary>Maximum length of an idTag in OCPP 1.6, and the length of a plug code.</summary>
-    public const int TagLength = 20;
-
     /// <summary>Maximum size of a request to <c>/plug</c>.</summary>
     public const int PlugBytesMax = 4_096;
 
