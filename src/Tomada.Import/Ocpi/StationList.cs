@@ -24,7 +24,10 @@ public sealed record StationPlug(
 
 /// <summary>An EVSE read from a file. The label is the text that is printed on it.</summary>
 public sealed record StationEvse(
-    EvseId Id, ImmutableArray<StationPlug> Plugs, EvseStates States, string? Label);
+    EvseId Id, ImmutableArray<StationPlug> Plugs, EvseStates States, string? Label)
+{
+    public string? OfficialId { get; init; }
+}
 
 /// <summary>A location read from a file.</summary>
 public sealed record StationSite(
@@ -34,7 +37,12 @@ public sealed record StationSite(
     string? City,
     GeoPoint At,
     SiteHours Hours,
-    ImmutableArray<StationEvse> Evses);
+    ImmutableArray<StationEvse> Evses)
+{
+    public string? Postcode { get; init; }
+
+    public string? Owner { get; init; }
+}
 
 /// <summary>
 /// The locations and tariffs of a station folder, for 'plan' and 'company publish'. They pass
@@ -181,7 +189,11 @@ public sealed class StationList
             [
                 .. location["evses"]!.AsArray().Select(each => ReadEvse(each!.AsObject(), company))
                     .OfType<StationEvse>(),
-            ]));
+            ])
+        {
+            Postcode = location.Text("postal_code"),
+            Owner = (location["owner"] as JsonObject)?.Text("name"),
+        });
     }
 
     private StationEvse? ReadEvse(JsonObject evse, CompanyId company)
@@ -202,7 +214,10 @@ public sealed class StationList
         string? label = evse.Text("physical_reference");
         return new StationEvse(
             new EvseId(company, name!), plugs, EvseStates.Of(evse),
-            string.IsNullOrWhiteSpace(label) ? evse.Text("evse_id") : label);
+            string.IsNullOrWhiteSpace(label) ? evse.Text("evse_id") : label)
+        {
+            OfficialId = evse.Text("evse_id"),
+        };
     }
 
     /// <summary>Returns the ids if they are all valid numbers, and otherwise the positions.

@@ -16,10 +16,17 @@ internal sealed class ImportPlan
     private readonly LedgerState _state;
     private readonly List<(Body Body, string Change)> _records = [];
 
-    public ImportPlan(FolderStations stations, LedgerState state)
+    public ImportPlan(FolderStations stations, LedgerState state, ImportDetails details)
     {
         _state = state;
-        _records.AddRange(stations.First.Select(each => (each, Compare(each, Published(each)))));
+        HashSet<LocationId> edited = [.. details.Changes.Select(each => each.Location)];
+        foreach (Body each in stations.First)
+        {
+            string change = Compare(each, Published(each));
+            bool isEdited = each is PutLocation put && edited.Contains(put.Location);
+            _records.Add((each, isEdited && change == Unchanged ? Changed : change));
+        }
+
         foreach (FolderEvse each in stations.Evses)
         {
             Add(each, state.Evses.GetValueOrDefault(each.Id));

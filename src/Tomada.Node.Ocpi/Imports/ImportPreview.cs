@@ -7,6 +7,7 @@ using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Roaming;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -16,6 +17,9 @@ namespace Tomada.Node.Imports;
 internal sealed class ImportPreview
 {
     private const int IdLength = 16;
+
+    private const string IgnoredDetails =
+        "location: invalid postal_code, owner or evse_id, or duplicate evse_id, ignored";
 
     /// <summary>How the reasons start that leave a connector with the default tariff.</summary>
     private static readonly string[] s_unpriced =
@@ -62,9 +66,25 @@ internal sealed class ImportPreview
 
     public FolderStations Stations { get; }
 
-    public ImportPreviewAnswer Describe(LedgerState state)
+    /// <summary>Compares the values that the ledger does not store.</summary>
+    public ImportDetails CompareDetails(LedgerState state, Database? ocpi)
     {
-        ImportPlan plan = new(Stations, state);
+        HashSet<EvseId> taken =
+        [
+            .. from each in Stations.Evses
+               let known = state.Evses.GetValueOrDefault(each.Id)
+               where known is null || known.Published.Location == each.Location
+               select each.Id,
+        ];
+        ImportDetails details = new(state, Stations.Company, ocpi);
+        _list.Sites.ForEach(x => details.Add(x, [.. x.Evses.Where(y => taken.Contains(y.Id))]));
+        return details;
+    }
+
+    public ImportPreviewAnswer Describe(LedgerState state, Database? ocpi)
+    {
+        ImportDetails details = CompareDetails(state, ocpi);
+        ImportPlan plan = new(Stations, state, details);
         ImportReport report = _import.Report;
         Dictionary<string, string> first = report.LeftOut.DistinctBy(each => each.Rule)
             .ToDictionary(each => each.Rule, each => each.First);
@@ -84,6 +104,9 @@ internal sealed class ImportPreview
             [.. notes[true]],
             [
                 .. notes[false],
+                .. details.Ignored == 0
+                    ? []
+                    : new ImportNoteAnswer[] { new(IgnoredDetails, details.Ignored, null) },
                 .. report.Warnings.Concat(report.Corrections.Except(report.LeftOut))
                     .Select(each => new ImportNoteAnswer(each.Rule, each.Count, each.First)),
             ],

@@ -42,10 +42,6 @@ internal sealed class ImportRun(string dataDirectory, CancellationToken stopping
         }
     }
 
-    /// <summary>Starts an import that only publishes.</summary>
-    public ImportRunAnswer Start(LedgerClient ledger, Body[] changes) =>
-        Start(ledger.Wall, changes.Length, _ => PublishAsync(ledger, changes));
-
     /// <summary>Starts work that publishes or counts a total of records.</summary>
     /// <exception cref="ControlProblemException">Another import is running, or the data directory
     /// is not writable. Nothing was published.</exception>
@@ -160,7 +156,8 @@ internal sealed class ImportRun(string dataDirectory, CancellationToken stopping
         lock (_lock)
         {
             ImportRunAnswer run = _current!;
-            _current = run with { State = run.Published == run.Total ? "DONE" : "PARTIAL" };
+            bool isDone = run.Published == run.Total && run.Failures.Length == 0;
+            _current = run with { State = isDone ? "DONE" : "PARTIAL" };
             // If this is not saved, the file says INTERRUPTED, and staff import again.
             if (!stopping.IsCancellationRequested)
             {

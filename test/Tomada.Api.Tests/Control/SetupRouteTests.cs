@@ -66,6 +66,31 @@ public sealed class SetupRouteTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_import_stores_the_valid_details_for_roaming_partners()
+    {
+        await PublishTariffAsync();
+        JsonNode feed = JsonNode.Parse(Feed("Praia"))!;
+        feed[0]!["postal_code"] = "not a postcode";
+        feed[0]!["owner"] = new JsonObject { ["name"] = "Posto Sol" };
+        feed[0]!["evses"]![0]!["evse_id"] = "BR*EZV*E77";
+        ImportPreviewAnswer preview = await PreviewAsync($"{feed}", adopt: true, Tariff);
+        Assert.Contains("invalid postal_code", string.Concat(preview.Corrected.AsEnumerable()));
+        await RunAsync(preview);
+
+        feed[0]!["postal_code"] = "57000-000";
+        preview = await PreviewAsync($"{feed}", adopt: true, Tariff);
+        Assert.Equal(new ImportCountsAnswer(0, 1, 0), preview.Locations);
+        Assert.Equal("DONE", (await RunAsync(preview)).State);
+
+        JsonNode stored = await GetAsync("/location-details?location=br-aaa/maceio-1");
+        Assert.Equal(
+            "57000-000 Posto Sol BR*EZV*E77",
+            $"{stored["postcode"]} {stored["owner"]} {stored["evses"]![0]!["officialId"]}");
+        preview = await PreviewAsync($"{feed}", adopt: true, Tariff);
+        Assert.Equal(new ImportCountsAnswer(0, 0, 1), preview.Locations);
+    }
+
+    [Fact]
     public async Task A_connector_that_gets_the_default_tariff_is_not_listed_as_skipped()
     {
         const string Missing = "connector: refers to a missing tariff";

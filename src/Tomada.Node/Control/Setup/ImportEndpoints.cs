@@ -3,11 +3,15 @@ using System.Net.Mime;
 using Microsoft.AspNetCore.Http.Features;
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Imports;
+using Tomada.Node.Ocpi;
+using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Setup;
@@ -16,7 +20,7 @@ namespace Tomada.Node.Control.Setup;
 /// The routes that import OCPI files. They take no URL, so that staff cannot make the node send
 /// requests to other hosts.
 /// </summary>
-internal static class ImportEndpoints
+internal sealed class ImportEndpoints(LedgerClient client, OcpiService ocpi)
 {
     private static readonly ControlParameter s_sizes = new(
         "sizes", typeof(string),
@@ -32,7 +36,11 @@ internal static class ImportEndpoints
     private static readonly ControlRoute s_progress = new(
         "/import", "getImport", StaffRole.Look, "Get the progress or result of the latest import.");
 
-    public static void Map(ControlRoutes routes, Func<LedgerClient> client, ImportRun run)
+    private LedgerClient Client => client;
+
+    private Database? Details => ocpi.Bridge?.Context.Database;
+
+    public static void Map(ControlRoutes routes, Func<ImportEndpoints> self, ImportRun run)
     {
         // A large feed needs much memory, so the node reads and keeps only one at a time.
         ImportPreview? latest = null;
@@ -50,15 +58,13 @@ internal static class ImportEndpoints
                 "Publish the latest preview in the background."),
             (StartImportRequest request, HttpContext context) =>
             {
-                LedgerClient ledger = client();
                 if (Volatile.Read(ref latest) is not { } preview || preview.Id != request.Preview)
                 {
                     throw OutdatedPreview();
                 }
 
                 routes.RequireQuorum(context);
-                ImportRunAnswer started =
-                    run.Start(ledger, [.. new ImportPlan(preview.Stations, ledger.State).Changes]);
+                ImportRunAnswer started = self().Start(run, preview);
                 Interlocked.CompareExchange(ref latest, null, preview);
                 StaffGuard.SetLogSubject(context, Display.Count(started.Total, "record"));
                 return started;
@@ -69,7 +75,7 @@ internal static class ImportEndpoints
         {
             context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>()
                 .MaxRequestBodySize = UploadLimits.ImportBytesMax;
-            LedgerClient ledger = client();
+            LedgerClient ledger = self().Client;
             try
             {
                 if (Interlocked.Increment(ref readers) > 1)
@@ -80,7 +86,8 @@ internal static class ImportEndpoints
                 ImportPreview preview = await ReadAsync(context, ledger);
                 Volatile.Write(ref latest, preview);
                 await context.Response.WriteAsJsonAsync(
-                    preview.Describe(ledger.State), ControlJson.Default.ImportPreviewAnswer,
+                    preview.Describe(ledger.State, self().Details),
+                    ControlJson.Default.ImportPreviewAnswer,
                     cancellationToken: context.RequestAborted);
             }
             finally
@@ -88,6 +95,26 @@ internal static class ImportEndpoints
                 Interlocked.Decrement(ref readers);
             }
         }
+    }
+
+    private ImportRunAnswer Start(ImportRun run, ImportPreview preview)
+    {
+        ImportDetails details = preview.CompareDetails(client.State, Details);
+        Body[] changes = [.. new ImportPlan(preview.Stations, client.State, details).Changes];
+        return run.Start(client.Wall, changes.Length, async _ =>
+        {
+            await run.PublishAsync(client, changes);
+
+            // The new EVSEs have default IDs, which an official ID must not repeat.
+            LedgerState state = client.State;
+            List<SiteEdit> edits = preview.CompareDetails(state, Details).Changes
+                .FindAll(each => state.Locations.ContainsKey(each.Location));
+            if (edits.Count > 0)
+            {
+                await ocpi.Open().Context.Database.WriteAsync(
+                    db => OwnSiteDetails.Save(db, state, client.Self, edits));
+            }
+        });
     }
 
     private static ControlProblemException OutdatedPreview() => ControlProblem.Unprocessable(

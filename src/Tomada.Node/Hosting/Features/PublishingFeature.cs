@@ -24,7 +24,7 @@ internal static class PublishingFeature
         string data = node.GetRequiredService<NodeSettings>().DataDirectory;
         ImportRun run = new(data, routes.Stopping);
         ChargerAdmission chargers = ActivatorUtilities.CreateInstance<ChargerAdmission>(node, data);
-        routes.Add<LedgerClient>((group, ledger) => ImportEndpoints.Map(group, ledger, run));
+        routes.Add<ImportEndpoints>((group, self) => ImportEndpoints.Map(group, self, run));
         routes.Add<SheetEndpoints>((group, self) => SheetEndpoints.Map(group, self, run, chargers));
         routes.Add<StaffSearch>((group, self) => StaffSearch.Map(group, self, chargers));
     }

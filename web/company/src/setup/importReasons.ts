@@ -31,6 +31,7 @@ const rules: [RegExp, pt: string, en?: string][] = [
   ],
   [/^no usable EVSE/, 'nenhum ponto de recarga utilizável', 'no usable charge point'],
   [/^no (supported|usable) connector/, 'nenhum conector compatível'],
+  [/^invalid postal_code, owner or evse_id.*/, 'CEP, proprietário ou evse_id inválido ou repetido, ignorado'],
   [/^already published at another location/, 'já publicado em outro local'],
   [/^'publish' is not true/, 'marcado como não público', 'marked as not public'],
   [/^missing 'publish' set to true/, 'sem “publish”; tratado como público'],
