@@ -124,6 +124,9 @@ public sealed class ControlClient : IDisposable
         GetAsync<DriverBillsAnswer>(
             $"driver-bills?month={Uri.EscapeDataString(month ?? "")}", stop);
 
+    public Task<OutsideAnswer> OutsideAsync(CancellationToken stop) =>
+        GetAsync<OutsideAnswer>("outside", stop);
+
     /// <summary>Gets the lines of a month's bills as CSV.</summary>
     public Task<byte[]> DriverBillFileAsync(
         string month, bool isRestored, CancellationToken stop) => GetBytesAsync(

@@ -105,6 +105,7 @@ internal static class CdrsCommand
                 break;
         }
 
+        await OutsideNote.WarnAsync(control, stop);
         return ExitCodes.Passed;
     }
 

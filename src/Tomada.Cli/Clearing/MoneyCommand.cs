@@ -38,6 +38,7 @@ internal static class MoneyCommand
             CompanyNode node = await CompanyNode.ReadAsync(control, stop);
             Screen.Write(
                 string.Join('\n', Lines(new MoneyView(money), node.Status.Network, node.Names))
+                + await OutsideNote.ReadDebtsAsync(control, stop)
                 + await UnbilledNote.ReadAsync(control, stop));
             if (parsed.GetValue(json) is { } file)
             {

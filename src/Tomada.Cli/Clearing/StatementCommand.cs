@@ -171,6 +171,7 @@ internal static class StatementCommand
         }
 
         using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+        await (period == 0 ? OutsideNote.WarnAsync(control, stop) : Task.CompletedTask);
         NetworkAnswer network = await control.NetworkAsync(stop);
         SortedDictionary<string, string> names = network.Names;
         StatusAnswer status = await control.StatusAsync(stop);

@@ -80,6 +80,7 @@
     <Download aria-hidden="true" />{$t(isWorking ? 'download.working' : 'download')}
   </button>
 </form>
+{#if period === undefined}<p class="soft small">{$t('download.ledgerOnly')}</p>{/if}
 {#if failure !== null}<p class="note bad" role="alert">{$errorText(failure)}</p>{/if}
 
 <style>

@@ -15,6 +15,10 @@ export const t = texts({
     'O arquivo traz as cobranças aceitas e os estornos de todos os períodos, pelo dia em que '
     + 'terminaram no seu fuso horário.',
   ],
+  'download.ledgerOnly': [
+    'Sales to eMSPs outside the network are not included. They have a statement for each month.',
+    'As vendas a eMSPs de fora da rede não estão incluídas. Elas têm um extrato para cada mês.',
+  ],
   'download.first': ['First day', 'Primeiro dia'],
   'download.last': ['Last day', 'Último dia'],
   'download.file': ['File', 'Arquivo'],

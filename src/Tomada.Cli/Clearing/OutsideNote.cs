@@ -1,0 +1,56 @@
+using Tomada.Api.Control;
+using Tomada.Common;
+
+namespace Tomada.Cli.Clearing;
+
+/// <summary>Points from the ledger's figures to the sales to roaming partners.</summary>
+internal static class OutsideNote
+{
+    /// <summary>Returns a paragraph with what the partners owe, or an empty text.</summary>
+    public static async Task<string> ReadDebtsAsync(ControlClient control, CancellationToken stop)
+    {
+        if (await FindAsync(control, stop) is not { } outside)
+        {
+            return "";
+        }
+
+        // A party whose connection was removed has only its payments.
+        string lines = string.Concat(outside.Parties.DistinctBy(each => each.Party)
+            .SelectMany(each => each.Unpaid.Select(sum => (each.Party, Sum: sum)))
+            .Concat(
+                from each in outside.Payments
+                where each.Paid != each.Total && outside.Parties.All(x => x.Party != each.Party)
+                select (each.Party, Sum: each.Total - each.Paid))
+            .Select(each => each.Sum.Amount < 0
+                ? $"\n  {each.Party} is owed {-each.Sum}"
+                : $"\n  {each.Party} owes {each.Sum}"));
+        return lines.Length == 0 ? "" : $"\n\nRoaming partners, not included above:{lines}";
+    }
+
+    /// <summary>Writes to standard error, because standard output can be a file's content.
+    /// </summary>
+    public static async Task WarnAsync(ControlClient control, CancellationToken stop)
+    {
+        if (await FindAsync(control, stop) is { } outside
+            && outside.Parties.Length + outside.Months.Length > 0)
+        {
+            await Console.Error.WriteLineAsync(
+                "warning: sales to roaming partners are not included; export each closed month "
+                + "with 'tomada company statement YYYYMM'");
+        }
+    }
+
+    private static async Task<OutsideAnswer?> FindAsync(
+        ControlClient control, CancellationToken stop)
+    {
+        try
+        {
+            return await control.OutsideAsync(stop);
+        }
+        catch (UserException)
+        {
+            // A node of an earlier release has no roaming partners.
+            return null;
+        }
+    }
+}
