@@ -144,7 +144,13 @@ internal sealed class OcpiHandshake(
         {
             partner.LastFailure = failure.Message;
             partners.Logger.ConnectionFailed(partner.Name, failure.Message);
-            return OcpiReply.Error(failure.StatusCode, failure.Message);
+
+            // The cause would show a partner which services the node's private network has.
+            bool isHidden =
+                partner.Connection.IsOutside && failure.StatusCode == OcpiStatus.ClientApiUnusable;
+            return OcpiReply.Error(failure.StatusCode, isHidden
+                ? "The node cannot use your URLs. Ask its operator for the cause."
+                : failure.Message);
         }
         finally
         {

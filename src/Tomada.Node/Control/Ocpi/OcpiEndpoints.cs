@@ -121,6 +121,7 @@ internal sealed class OcpiEndpoints(OcpiService ocpi, LedgerClient ledger)
         OcpiPartners partners = bridge.Context.Partners;
         await RequireListenerAsync(bridge, null, null, context.RequestAborted);
         OcpiInput.RequireSafe(connection, partners.PublicUrl, "The node's");
+        OcpiInput.RequireReachable(connection, request.Url, partners.PublicUrl);
         OcpiPartner partner = Store(partners, connection with
         {
             Tokens = new() { Registration = start is null ? PartnerTokens.Create() : null },

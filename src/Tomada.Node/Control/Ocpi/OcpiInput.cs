@@ -136,6 +136,19 @@ internal static class OcpiInput
         }
     }
 
+    /// <summary>A roaming partner on another machine must not get a loopback URL to call.</summary>
+    public static void RequireReachable(OcpiConnection connection, string? url, string ownUrl)
+    {
+        if (connection.IsOutside && OcpiOrigins.Parse(url) is { IsLoopback: false }
+            && OcpiOrigins.Parse(ownUrl) is { IsLoopback: true })
+        {
+            throw ControlProblem.BadRequest(
+                $"The partner cannot reach the node's URL {ownUrl}. Set a public URL with 'tomada "
+                + "ocpi listen' first.",
+                $"O parceiro não consegue acessar a URL do nó, {ownUrl}. Defina uma URL pública.");
+        }
+    }
+
     public static IPEndPoint? Listen(string? text) => text switch
     {
         null => null,
