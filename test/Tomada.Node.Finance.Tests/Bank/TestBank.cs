@@ -52,6 +52,8 @@ internal sealed class TestBank : IDisposable
 
     public PaymentHold? PayeeHold { get; set; }
 
+    public SettledByHand ByHand { get; set; }
+
     public string Folder => _folder.Path;
 
     public BankSession Session => new(
@@ -60,7 +62,8 @@ internal sealed class TestBank : IDisposable
             "0123abcd", _self, Edition, s_closed, _payments.Keys.Select(each => PeriodOf(each)!),
             PeriodOf)
         {
-            Complete = (own, _) => own with { RestoredAtMs = RestoredAtMs, PayeeHold = PayeeHold },
+            Complete = (own, _) =>
+                own with { RestoredAtMs = RestoredAtMs, PayeeHold = PayeeHold, ByHand = ByHand },
         },
         Accounts);
 

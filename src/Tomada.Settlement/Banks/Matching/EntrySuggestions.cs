@@ -38,7 +38,7 @@ internal sealed class EntrySuggestions(
         [
             .. matches.Where(each => each.Own.Payment.IsOpen
                 && (each.Own.IsIncoming || !each.Own.IsReported)
-                && each.Booked.Amount < each.Own.Payment.Amount.Amount),
+                && each.Booked.Amount < each.Expected.Amount),
         ];
         var suggested = Targets(awaited, orders).SelectMany(Suggest)
             .ToLookup(each => each.Entry.Id);

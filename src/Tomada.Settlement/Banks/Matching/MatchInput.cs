@@ -19,6 +19,9 @@ public sealed record OwnPayment(
     /// <summary>Whether an eMSP outside the network pays it.</summary>
     public bool IsOutside { get; init; }
 
+    /// <summary>What staff have recorded as settled, if such an eMSP pays it.</summary>
+    public SettledByHand ByHand { get; init; }
+
     /// <summary>The partner's name on the ledger.</summary>
     public string? PartnerName { get; init; }
 
@@ -34,6 +37,23 @@ public sealed record OwnPayment(
     /// <summary>Whether the ledger has a report that was not found to be wrong.</summary>
     public bool IsReported => Payment.ReferenceHash is not null
         && (Payment.State != PaymentState.Overdue || IsReportedAgain);
+}
+
+/// <summary>A sum of set-offs and transfers, some of which the journal may have too.</summary>
+/// <param name="Amount">The sum in minor units.</param>
+/// <param name="Day">The day on which staff recorded it.</param>
+public readonly record struct SettledByHand(long Amount, DateOnly Day)
+{
+    /// <summary>Returns the part that cannot be any of these transfers. A bank can book a transfer
+    /// after staff have recorded it, so one of the same amount never counts twice.</summary>
+    internal long Beyond(IEnumerable<EntryShare> transfers)
+    {
+        (long amount, DateOnly day) = this;
+        decimal included = transfers
+            .Where(x => x.Amount == amount || (x.Amount < amount && !(x.Entry.Bank.Day > day)))
+            .Sum(each => (decimal)each.Amount);
+        return (long)Math.Max(0, amount - included);
+    }
 }
 
 /// <summary>A payment in a payment file or a Pix code that the node has issued.</summary>

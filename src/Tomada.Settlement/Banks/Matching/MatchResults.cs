@@ -178,11 +178,17 @@ public sealed record PaymentMatch(OwnPayment Own, MatchResult Result, Money Book
     /// <summary>Whether this company still owes it.</summary>
     public bool IsOwed => !Own.IsIncoming && Own.Payment.IsOpen;
 
+    /// <summary>The minor units that were settled without any of the entries.</summary>
+    public long SettledElsewhere { get; init; }
+
+    /// <summary>What the entries must add up to.</summary>
+    public Money Expected =>
+        Own.Payment.Amount with { Amount = Own.Payment.Amount.Amount - SettledElsewhere };
+
     /// <summary>The amount of another transfer: all of it, or what a partial payment left.
     /// </summary>
-    public Money Remainder => Booked.Amount > 0 && Booked.Amount < Own.Payment.Amount.Amount
-        ? Own.Payment.Amount - Booked
-        : Own.Payment.Amount;
+    public Money Remainder =>
+        Booked.Amount > 0 && Booked.Amount < Expected.Amount ? Expected - Booked : Expected;
 
     /// <summary>Summarizes the entries. A dismissal lasts until this changes.</summary>
     public string Evidence => FormattableString.Invariant(

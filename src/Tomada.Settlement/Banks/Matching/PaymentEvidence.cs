@@ -30,7 +30,8 @@ internal static class PaymentEvidence
             Money.AmountMax);
         IEnumerable<EntryShare> listed =
             [.. forward.Counted, .. back.Counted, .. booked.Except(clear), .. pending];
-        if (net >= own.Payment.Amount.Amount)
+        long elsewhere = own.ByHand.Beyond(forward.Counted);
+        if (net + elsewhere >= own.Payment.Amount.Amount)
         {
             // The payment looks complete, so whatever could still reduce it needs a decision.
             listed = listed.Concat(clear.Where(each => back.IsUncertain && each.Amount < 0))
@@ -47,6 +48,7 @@ internal static class PaymentEvidence
                 .. listed.OrderBy(each => each.Entry.Bank.Day).ThenBy(each => each.Amount < 0)
                     .ThenBy(each => each.Entry.Id, StringComparer.Ordinal),
             ],
+            SettledElsewhere = elsewhere,
             Transfers = forward.Counted.Count,
             Returns = back.Counted.Count,
             IsCountUncertain = forward.IsUncertain || back.IsUncertain,
@@ -76,10 +78,10 @@ internal static class PaymentEvidence
                 : MatchResult.Replaced;
         }
 
-        if (net >= payment.Amount.Amount)
+        if (net >= match.Expected.Amount)
         {
             MatchResult full =
-                net == payment.Amount.Amount ? MatchResult.Paid : MatchResult.Overpaid;
+                net == match.Expected.Amount ? MatchResult.Paid : MatchResult.Overpaid;
             return match.Own.IsIncoming && match.Shares.Any(LostFee)
                 ? MatchResult.FeeDeducted
                 : full;
