@@ -37,9 +37,10 @@ public sealed record OutsidePartyAnswer(
 /// <param name="Paid">The part that is settled.</param>
 /// <param name="Due">When it becomes overdue.</param>
 /// <param name="State">`DUE`, `OVERDUE` or `PAID`.</param>
+/// <param name="DueOn">The due date on its invoices, such as 2027-03-02.</param>
 public sealed record OutsidePaymentAnswer(
     string Reference, string Party, int Period, Money Total, Money Paid, Timestamp Due,
-    string State);
+    string State, string DueOn);
 
 /// <summary>Changes eMSPs of one roaming partner. What is left out stays as it is.</summary>
 /// <param name="Connection">The connection's name.</param>

@@ -82,6 +82,9 @@ public abstract record CpoEvent
     /// <summary>After a restore, only its eMSP knows it.</summary>
     public sealed record ListedByEmsp(CompanyId Home) : CpoEvent;
 
+    /// <summary>A restore may have lost its invoice to an eMSP outside the network.</summary>
+    public sealed record InvoiceInDoubt : CpoEvent;
+
     /// <summary>The station's own report replaces the session that the eMSP listed.</summary>
     public sealed record Superseded : CpoEvent;
 

@@ -21,6 +21,7 @@ public enum HoldCode
     OverlapsSession = 10,
     OverlapsCdr = 11,
     ArchiveIncomplete = 12,
+    MayBeInvoiced = 50,
 
     // The checks of the price.
     AboveBackendTotal = 13,

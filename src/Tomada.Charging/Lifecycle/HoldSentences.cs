@@ -32,6 +32,8 @@ public static partial class HoldSentences
         [HoldCode.OverlapsCdr] = "CDR {id} overlaps it at this EVSE, so it may be billed already",
         [HoldCode.ArchiveIncomplete] =
             "this node lacks part of the archive, so it may be billed already",
+        [HoldCode.MayBeInvoiced] =
+            "it began before a restore, so a roaming partner may already have an invoice for it",
         [HoldCode.AboveBackendTotal] =
             "the ledger would bill {cost}, but the backend's CDR asks for {limit}",
         [HoldCode.AboveBackendNetTotal] =

@@ -56,6 +56,7 @@ public static class SessionLifecycle
         CdrRevoked => session.State == CpoState.Revoking,
         CdrRecovered => session is
         { State: CpoState.Charging or CpoState.Held or CpoState.Reporting, Decided: null },
+        InvoiceInDoubt => IsUndecidedSale(session) && !session.HasCause(HoldCode.MayBeInvoiced),
         BackendVoided or BackendCorrected => session.State != CpoState.Reserved,
         LateNews => session.State != CpoState.Charging,
         StaffBilled or StaffWroteOff => session.AllowsDecision,
@@ -93,6 +94,9 @@ public static class SessionLifecycle
         CdrRecovered(var cdr, var isLive) => Recover(session, cdr, isLive),
         ListedByEmsp(var home) =>
             Hold(session with { Home = home }, [new(HoldCode.LostInRestore, home)]),
+        InvoiceInDoubt when session.State == CpoState.Recorded =>
+            Hold(session, [new(HoldCode.MayBeInvoiced)]),
+        InvoiceInDoubt => Notify(session, session.Causes.Add(new(HoldCode.MayBeInvoiced))),
         Superseded => Enter(session with { Decided = session.Total }, CpoState.WrittenOff),
         BackendVoided(var isLive) =>
             Enter(WithoutRequest(session) with { IsEndSent = false }, Voided(isLive)),
@@ -129,6 +133,15 @@ public static class SessionLifecycle
         return EndPolicy.ListOverlapping(session, facts.Neighbors)
             .Any(each => each.Decided is not null);
     }
+
+    /// <summary>Returns whether staff can bill it, or the node is about to bill it off the ledger.
+    /// </summary>
+    private static bool IsUndecidedSale(CpoSession session) => session switch
+    {
+        { Decided: not null } => false,
+        { State: CpoState.Recorded, IsEndSent: false } => EndPolicy.IsPaid(session),
+        _ => session is { State: CpoState.Charging or CpoState.Held, Hold: not null },
+    };
 
     /// <summary>Enters a state with nothing to review.</summary>
     private static CpoSession Enter(CpoSession session, CpoState state) =>

@@ -202,7 +202,7 @@ internal sealed class InvoiceEndpoints(
                 && state.MayPrecede(state.Genesis.Draft.Time, store.Holds.LostBeforeMs),
             IsNotIssued = isConfirmed,
             Rules = state.Rules,
-            OutsidePaymentMs = (long)OutsideLimits.PayWithin.TotalMilliseconds,
+            OutsidePayWithin = OutsideLimits.PayWithin,
             Rebates = rebates.SignedIn(period),
             Credits = [.. agreements.Credits.Where(each => each.Terms.BookedIn == period)],
         };

@@ -4,12 +4,14 @@ using Tomada.Ledger;
 using Tomada.Node.Agreements;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sessions;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Banks.Matching;
+using Tomada.Settlement.Invoices;
 using Tomada.Settlement.Statements;
 
 namespace Tomada.Node.Control;
@@ -33,6 +35,13 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
     public PaymentReference ReferenceOf(OutsideDebt debt) => PaymentReference.OfOutside(
         ledger.State.Network, debt.Period, ledger.Self, debt.Party, debt.Total.Currency);
 
+    /// <summary>Returns null while the month is open.</summary>
+    public OutsideDeadline? DeadlineOf(OutsideDebt debt) => debt.ClosedAt is { } end
+        ? OutsideDeadline.Of(end, OutsideLimits.PayWithin, BillMonth.ZoneOf(ledger.State))
+        : null;
+
+    public bool IsOverdue(OutsideDebt debt) => DeadlineOf(debt)?.Until < ledger.Now();
+
     public async Task<List<OutsideDebt>> ListDebtsAsync(CancellationToken ct)
     {
         await bills.CloseOutsideAsync(bills.Current.Plus(-1), ct);
@@ -45,6 +54,23 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
         await bills.CloseOutsideAsync(bills.Current.Plus(-1), ct);
         await bills.CloseOutsideAsync(bills.Current, ct);
         await RefreshAsync(ct);
+    }
+
+    /// <summary>Closes the month of a restore. Staff may have closed and invoiced it after the
+    /// backup, so later sales need another invoice number.</summary>
+    public async Task<Due> CloseAtAsync(DateTimeOffset restoredAt, CancellationToken ct)
+    {
+        Timestamp at = ledger.State.Clock.ToLedger(new(restoredAt.ToUnixTimeMilliseconds()));
+        BillMonth month = BillMonth.Of(ledger.State, at < ledger.Now() ? at : ledger.Now());
+        await bills.CloseOutsideAsync(month.Plus(-1), ct);
+        await bills.CloseOutsideAsync(month, ct);
+        if (emsp.Bills.Read(rows => rows.Outside.FindClosed()) < month.Number)
+        {
+            // The backup has no partner, but staff may have added one later.
+            await emsp.Bills.WriteAsync(rows => rows.Outside.Close(month.Number, at), ct);
+        }
+
+        return Due.Done;
     }
 
     /// <exception cref="UserException">The month is not closed.</exception>
@@ -82,15 +108,20 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
         where same.Count() == 1
         select (same.Key, ToPayment(same.Single()))).ToDictionary();
 
+    /// <summary>Records that bank entries have paid the rest of a payment.</summary>
+    public async Task ConfirmAsync(PaymentReference reference)
+    {
+        CancellationToken ct = CancellationToken.None;
+        OutsideDebt debt = await RequireAsync($"{reference}", ct);
+        await emsp.Bills.WriteAsync(rows => rows.Outside.Save(debt with { Paid = debt.Total }), ct);
+        await RefreshAsync(ct);
+    }
+
     /// <summary>Records the settled part of a payment; null for all of it.</summary>
     /// <exception cref="ControlProblemException">The reference or the amount is wrong.</exception>
     public async Task SettleAsync(string reference, Money? paid, CancellationToken ct)
     {
-        OutsideDebt debt = (await ListDebtsAsync(ct))
-            .FindLast(each => each.ClosedAt is not null && $"{ReferenceOf(each)}" == reference)
-            ?? throw ControlProblem.NotFound(
-                $"No invoice of a partner has the reference '{ControlProblem.Shorten(reference)}'.",
-                "Nenhuma fatura de parceiro tem essa referência.");
+        OutsideDebt debt = await RequireAsync(reference, ct);
         (Money total, Money amount) = (debt.Total, paid ?? debt.Total);
         if (amount.Currency != total.Currency || amount.Amount < Math.Min(0, total.Amount)
             || amount.Amount > Math.Max(0, total.Amount))
@@ -100,7 +131,8 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
                 $"O valor deve estar entre zero e {total}, mas é {amount}.");
         }
 
-        await emsp.Bills.WriteAsync(rows => rows.Outside.SetPaid(debt, amount.Amount), ct);
+        debt = debt with { Paid = amount, ByHand = amount.Amount, ByHandAt = ledger.WallNow() };
+        await emsp.Bills.WriteAsync(rows => rows.Outside.Save(debt), ct);
         await RefreshAsync(ct);
     }
 
@@ -131,6 +163,16 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
             owed),
     };
 
+    private static DateOnly DayOf(Timestamp time) =>
+        DateOnly.FromDateTime(time.ToDateTimeOffset().UtcDateTime);
+
+    private async Task<OutsideDebt> RequireAsync(string reference, CancellationToken ct) =>
+        (await ListDebtsAsync(ct))
+            .FindLast(each => each.ClosedAt is not null && $"{ReferenceOf(each)}" == reference)
+            ?? throw ControlProblem.NotFound(
+                $"No invoice of a partner has the reference '{ControlProblem.Shorten(reference)}'.",
+                "Nenhuma fatura de parceiro tem essa referência.");
+
     private HealthFinding? FindDuty(OutsideDebt debt)
     {
         if (debt is { ClosedAt: not null, Unpaid.Amount: < 0 })
@@ -141,7 +183,7 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
                     + $"{debt.Period}. Set it off or refund it, and mark it as settled.");
         }
 
-        return debt.Due < ledger.Now()
+        return IsOverdue(debt)
             ? Describe(
                 "remindPartner", debt.Unpaid,
                 $"The roaming partner {debt.Party} has not paid {debt.Unpaid} of period "
@@ -151,20 +193,22 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
         HealthFinding Describe(string action, Money amount, string text) =>
             new(HealthCodes.PaymentUnconfirmed, $"{ReferenceOf(debt)}", text)
             {
-                Duty = new(action, Page + "/payments", debt.Party, amount, debt.Due),
+                Duty = new(action, Page + "/payments", debt.Party, amount, DeadlineOf(debt)?.Until),
             };
     }
 
     private OwnPayment ToPayment(OutsideDebt debt)
     {
-        PaymentState open =
-            debt.Due < ledger.Now() ? PaymentState.Overdue : PaymentState.Instructed;
+        PaymentState open = IsOverdue(debt) ? PaymentState.Overdue : PaymentState.Instructed;
         bool isPaid = debt.Unpaid.Amount == 0;
         Payment payment = new(
             OwnAdjustment.PaymentNumber, debt.Party, ledger.Self, debt.Total,
             isPaid ? PaymentState.Confirmed : open, isPaid ? ReferenceOf(debt).Hash : null);
-        DateOnly day = DateOnly.FromDateTime(debt.ClosedAt!.Value.ToDateTimeOffset().UtcDateTime);
-        return new(ReferenceOf(debt), payment, IsIncoming: true, day) { IsOutside = true };
+        return new(ReferenceOf(debt), payment, IsIncoming: true, DayOf(debt.ClosedAt!.Value))
+        {
+            IsOutside = true,
+            ByHand = new(debt.ByHand, DayOf(debt.ByHandAt)),
+        };
     }
 
     private IEnumerable<StatementLine> ReadLines(int period)

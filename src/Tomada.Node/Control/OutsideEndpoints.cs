@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Charging;
+using Tomada.Node.Bank;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
@@ -72,11 +73,13 @@ internal sealed class OutsideEndpoints(
             ],
             [
                 .. from debt in debts
-                   where debt.Due is not null && (debt.Period >= first || debt.Unpaid.Amount != 0)
-                   let open = debt.Due < ledger.Now() ? "OVERDUE" : "DUE"
+                   let due = accounts.DeadlineOf(debt)
+                   where due is not null && (debt.Period >= first || debt.Unpaid.Amount != 0)
+                   let open = accounts.IsOverdue(debt) ? "OVERDUE" : "DUE"
                    select new OutsidePaymentAnswer(
                        $"{accounts.ReferenceOf(debt)}", debt.Party.Value, debt.Period, debt.Total,
-                       debt.Paid, debt.Due!.Value, debt.Unpaid.Amount == 0 ? "PAID" : open),
+                       debt.Paid, due.Until, debt.Unpaid.Amount == 0 ? "PAID" : open,
+                       BankViews.Day(due.Day)),
             ],
             emsp.Bills.Read(rows => rows.Outside.ListClosed()),
             accounts.OpenMonth);

@@ -121,8 +121,7 @@ internal sealed record Invoice(
     /// <summary>The seller's account, for an invoice that is paid by transfer.</summary>
     public string? PayTo { get; init; }
 
-    /// <summary>Whether a restore may have lost or repeated sales that only this node had.
-    /// </summary>
+    /// <summary>Whether a restore may have lost sales that only this node had.</summary>
     public bool MayDifferFromCdrs { get; init; }
 
     /// <summary>EN 16931 allows amounts with at most two decimals.</summary>

@@ -85,10 +85,10 @@ internal static class InvoiceChecks
         if (invoice.MayDifferFromCdrs)
         {
             yield return t[
-                "This node was restored or lost data, so sessions can be missing or invoiced "
-                + "before. Compare the annex with the partner's CDRs and your last invoice.",
-                "Este nó foi restaurado, e podem faltar sessões ou haver sessões já faturadas. "
-                + "Compare o anexo com os CDRs do parceiro e com a última fatura."];
+                "This node was restored or lost data, so sessions and corrections can be missing. "
+                + "Compare the annex with the partner's CDRs.",
+                "Este nó foi restaurado, e podem faltar sessões e correções. Compare o anexo com "
+                + "os CDRs do parceiro."];
         }
 
         if (charges.Key.IsOutside && invoice is { PayTo: null, IsCreditNote: false })

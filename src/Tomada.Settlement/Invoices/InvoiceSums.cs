@@ -1,5 +1,6 @@
 using NodaTime;
 using Tomada.Charging;
+using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Statements;
@@ -19,6 +20,9 @@ internal sealed class InvoiceSums(
 
     /// <summary>The earliest time of the statement's lines that were read.</summary>
     public Timestamp? FirstAt { get; private set; }
+
+    public static DateTimeZone ZoneOf(string name) =>
+        ZoneData.Of(ZoneData.Newest).GetZoneOrNull(name) ?? DateTimeZone.Utc;
 
     public static DateOnly DayOf(Timestamp time, DateTimeZone zone) =>
         Instant.FromUnixTimeMilliseconds(time.UnixMs).InZone(zone).Date.ToDateOnly();

@@ -45,7 +45,7 @@ public sealed record InvoiceSource(
     public IReadOnlyList<IssuedCredit> Credits { get; init; } = [];
 
     /// <summary>How long after the month's end an eMSP outside the network must pay.</summary>
-    public long? OutsidePaymentMs { get; init; }
+    public TimeSpan OutsidePayWithin { get; init; }
 
     /// <summary>The network's rules. Without them, invoices state no deadlines.</summary>
     public Rules? Rules { get; init; }
@@ -264,8 +264,7 @@ public sealed class PeriodInvoices(
         }
 
         PaymentAccounts accounts = source.LoadAccounts();
-        DateTimeZone zone = ZoneData.Of(ZoneData.Newest)
-            .GetZoneOrNull(period.TimeZone ?? source.TimeZone ?? "UTC") ?? DateTimeZone.Utc;
+        DateTimeZone zone = InvoiceSums.ZoneOf(period.TimeZone ?? source.TimeZone ?? "UTC");
         InvoiceSums sums = new(source.Network, statement.Company, zone, spool);
         ILookup<bool, InvoiceCharges> isSale =
             (isClosed ? await sums.ReadAsync(statement, source.Rebates, stop) : [])
@@ -276,8 +275,9 @@ public sealed class PeriodInvoices(
             .. isSale[true].Select((each, index) => Draft(each, index + 1, accounts) with
             {
                 DisputeBy = source.Rules is null ? null : LastDay(LedgerLimits.EndedStaysMs),
-                PayBy =
-                    LastDay(each.Key.IsOutside ? source.OutsidePaymentMs : source.Rules?.PaymentMs),
+                PayBy = each.Key.IsOutside
+                    ? OutsideDeadline.Of(period.Until!.Value, source.OutsidePayWithin, zone.Id).Day
+                    : LastDay(source.Rules?.PaymentMs),
                 PayTo = each.Key.IsOutside ? DescribeAccount(accounts, each.Key) : null,
                 MayDifferFromCdrs = each.Key.IsOutside
                     && source.MayLackInvoices(period with { Until = period.From }),

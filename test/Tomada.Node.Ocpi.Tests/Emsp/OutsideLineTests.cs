@@ -25,7 +25,7 @@ public sealed class OutsideLineTests
     {
         using SqliteConnection db = new("Data Source=:memory:");
         db.Open();
-        db.RunScript(OutsideLineRows.Schema);
+        db.RunScript(OutsideLineRows.Schema + OutsideLineRows.PaidByHand);
         OutsideLineRows rows = new(db);
         Dictionary<(LegId, CompanyId), long> owed = [];
         int closed = 0;

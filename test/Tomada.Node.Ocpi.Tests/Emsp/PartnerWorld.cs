@@ -28,11 +28,18 @@ internal sealed class PartnerWorld : IAsyncDisposable
 
     private static CancellationToken Stop => OcpiWorld.Stop;
 
+    /// <summary>Starts the nodes. Partners reach br-aaa at its single public address.</summary>
     public async Task StartAsync(int companies = 1)
     {
         IPEndPoint gateway = Ports.ReserveAddress();
-        Network = await OcpiWorld.StartAsync(companies, config =>
-            config with { Ocpp = config.Company == EmspNode.Home ? new(gateway) : null });
+        Network = await OcpiWorld.StartAsync(companies, config => config.Company != EmspNode.Home
+            ? config
+            : config with
+            {
+                Ocpp = new(gateway),
+                Page = PageOrigin.Parse($"http://{config.Http.Listen}"),
+                OnePort = true,
+            });
         await Task.WhenAll(Network.Nodes.Select(PublishAsync));
         await Own.Control.ListenOcpiAsync(new($"{Ports.ReserveAddress()}"), Stop);
         await Own.Control.AddChargerAsync(new("CP", [$"{Evse}"], NoPassword: true), Stop);

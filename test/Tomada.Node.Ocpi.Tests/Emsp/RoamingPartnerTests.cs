@@ -117,7 +117,7 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         Assert.DoesNotContain("fr-abc", await _world.ControlAsync("statements/1/file"));
 
         // The payment makes room under the limit.
-        await PayAsync("fr-abc", "7.92");
+        await PayAsync("fr-abc", setOff: 200, "5.92");
         Assert.Equal((3.3m, 3.63m), Cost(await _world.ChargeAsync(hub, AbcCard, 110)));
 
         // Reverse charge applies to new sessions, but not to the credit of an earlier one.
@@ -353,10 +353,21 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
     }
 
     /// <summary>Imports a party's transfer, and confirms the payments that match.</summary>
-    private async Task PayAsync(string party, string amount)
+    private async Task PayAsync(string party, int setOff, string amount)
     {
-        string reference = (await _world.ReadAsync<OutsideAnswer>("outside")).Payments
-            .Single(each => each.Party == party).Reference;
+        OutsidePaymentAnswer due = (await _world.ReadAsync<OutsideAnswer>("outside")).Payments
+            .Single(each => each.Party == party);
+        string reference = due.Reference;
+        InvoiceAnswer invoice =
+            (await _world.ReadAsync<InvoiceListAnswer>($"invoices/{due.Period}")).Items
+            .Single(each => each.Buyer == party);
+        Assert.StartsWith(due.DueOn, $"{due.Due}");
+        Assert.Contains(
+            due.DueOn,
+            await _world.ControlAsync($"invoices/{due.Period}/file?name={invoice.Files.Ubl}"));
+        await _world.ControlAsync(
+            "outside/payments",
+            $$"""{"paid":{"amount":{{setOff}},"currency":"BRL"},"reference":"{{reference}}"}""");
         await _world.ControlAsync(
             "bank/imports",
             $"""
@@ -367,7 +378,7 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
             <NtryDtls><TxDtls><RmtInf><Ustrd>{reference}</Ustrd></RmtInf></TxDtls></NtryDtls>
             </Ntry></Stmt></BkToCstmrStmt></Document>
             """);
-        await _world.ControlAsync("bank/submissions", "{}");
+        Assert.DoesNotContain("UNDERPAID", await _world.ControlAsync("bank/submissions", "{}"));
         Assert.All(
             (await _world.ReadAsync<OutsideAnswer>("outside")).Payments,
             each => Assert.Equal(each.Party == party ? "PAID" : "DUE", each.State));

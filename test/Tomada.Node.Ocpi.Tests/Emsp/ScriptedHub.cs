@@ -46,6 +46,9 @@ internal sealed class ScriptedHub : IAsyncDisposable
     /// <summary>Authorization requests get no response until this task has completed.</summary>
     public Task Hang { get; set; } = Task.CompletedTask;
 
+    /// <summary>The status message of the node's last response.</summary>
+    public string? LastMessage { get; private set; }
+
     public JsonNode Credentials => Received("credentials")[^1].Body!;
 
     public static JsonObject Token(string party, string uid, string type = "RFID")
@@ -101,6 +104,7 @@ internal sealed class ScriptedHub : IAsyncDisposable
         // A failure of the node must not count as a rejection.
         Assert.True((int)response.StatusCode is 200 or 201 or 400 or 404, $"{path}: {text}");
         JsonNode envelope = JsonNode.Parse(text)!;
+        LastMessage = envelope.Text("status_message");
         return (int)envelope["status_code"]! == 1000 ? envelope : null;
     }
 

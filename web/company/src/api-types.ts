@@ -7656,6 +7656,8 @@ export interface components {
             due: components["schemas"]["Time"];
             /** @description `DUE`, `OVERDUE` or `PAID`. */
             state: string;
+            /** @description The due date on its invoices, such as 2027-03-02. */
+            dueOn: string;
         };
         /** @description The figures of the staff app's dashboard. */
         Overview: {

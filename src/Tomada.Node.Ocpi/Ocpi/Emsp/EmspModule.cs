@@ -20,13 +20,14 @@ internal sealed class EmspModule : OcpiModule, IDisposable
     private readonly BackendTokens _tokens;
     private readonly RoamingPartners _partners;
     private readonly OutsideCards _outside;
+    private readonly Func<Digest, CpoSession?> _findOwn;
 
     public EmspModule(
         OcpiContext context, FeedDirectory directory, CardService cards, EmspService emsp,
         SignedValueService signedValues, Func<HistoryView> readHistory,
         Func<Digest, CpoSession?> findOwn)
     {
-        (_context, _emsp, _outside) = (context, emsp, cards.Outside);
+        (_context, _emsp, _outside, _findOwn) = (context, emsp, cards.Outside, findOwn);
         context.PlanOf = connection => !connection.IsOwnBackend
             ? emsp.Plans.Of(BackendUse.LabelOf(connection.Name))
             : null;
@@ -59,6 +60,12 @@ internal sealed class EmspModule : OcpiModule, IDisposable
 
     public override string? WhyNotRemove(OcpiPartner partner)
     {
+        if (CountUndecided(partner.Name) is > 0 and var undecided)
+        {
+            return $"{undecided} session(s) of its drivers at your stations are running or held "
+                + "for review. See 'tomada session list'.";
+        }
+
         long open = _context.Database.Read(db => db.Number(
             """
             SELECT count(*) FROM emsp_sessions s WHERE connection = ?1 AND body IS NOT NULL
@@ -93,4 +100,15 @@ internal sealed class EmspModule : OcpiModule, IDisposable
         _outside.Discover = null;
         _tokens.Dispose();
     }
+
+    /// <summary>Staff can bill these at any age. One that was billed before has a credit CDR.
+    /// </summary>
+    private int CountUndecided(string connection) => _context.Database.Read(db => db.Select(
+        """
+        SELECT leg FROM emsp_sessions s WHERE connection = ?1 AND cpo = ?2 AND body IS NOT NULL
+            AND (SELECT count(*) = 2 * total(is_credit) FROM emsp_cdrs WHERE leg = s.leg)
+        """,
+        row => LegId.Parse(row.GetString(0)), connection, _context.Ledger.Self.Value))
+        .Count(leg => _emsp.Find(leg)?.Authorization is { } id
+            && _findOwn(id)?.State is CpoState.Held or CpoState.Charging);
 }

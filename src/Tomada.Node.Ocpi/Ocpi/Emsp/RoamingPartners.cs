@@ -5,6 +5,7 @@ using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Emsp;
@@ -23,10 +24,12 @@ internal sealed class RoamingPartners
     private readonly OcpiContext _context;
     private readonly OutsideParties _parties;
     private readonly BackendTokens _tokens;
+    private readonly LostSales _lost;
 
     public RoamingPartners(OcpiContext context, EmspService emsp, BackendTokens tokens)
     {
         (_context, _parties, _tokens) = (context, emsp.Outside, tokens);
+        _lost = new LostSales(context, emsp);
         context.OwnPlanOf = (connection, party) => IsHub(connection)
             ? emsp.Plans.Of(BackendUse.LabelOf(connection.Name, party.Company))
             : null;
@@ -49,9 +52,12 @@ internal sealed class RoamingPartners
         });
     }
 
-    public Task RunAsync(OcpiPartner partner, CancellationToken ct) => _context.Work.RunAsync(
-        $"roaming partner {partner.Name}",
-        async _ =>
+    public Task RunAsync(OcpiPartner partner, CancellationToken ct)
+    {
+        long? erasedAt = null;
+        return _context.Work.RunAsync($"roaming partner {partner.Name}", StepAsync, ct);
+
+        async Task<Due> StepAsync(CancellationToken stop)
         {
             OcpiConnection connection = partner.Connection;
             if (!IsHub(connection))
@@ -62,9 +68,18 @@ internal sealed class RoamingPartners
             }
 
             await CheckLocationsAsync(partner.Name);
+            await (erasedAt is null ? _lost.ListAsync(partner.Name, stop) : Task.CompletedTask);
+            if (erasedAt is not { } last
+                || _context.Clock.GetElapsedTime(last) >= OcpiLimits.FullPullEvery)
+            {
+                await Database.RunLongAsync(
+                    () => _tokens.Cards.EraseIdle(partner.Name, _context.Clock.GetUtcNow()));
+                erasedAt = _context.Clock.GetTimestamp();
+            }
+
             return Due.In(OcpiLimits.PollEvery);
-        },
-        ct);
+        }
+    }
 
     public Task RemoveAsync(string connection, Predicate<OutsideParty> isGone) =>
         _parties.List(connection).FindAll(isGone) is [_, ..] gone

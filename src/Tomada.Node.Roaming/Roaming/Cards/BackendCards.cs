@@ -121,6 +121,44 @@ internal sealed class BackendCards(
         }
     }
 
+    /// <summary>Erases a roaming partner's old blocked and learned tokens, which no pull would if
+    /// the partner has no list. Call it daily. Returns their number.</summary>
+    public int EraseIdle(string connection, DateTimeOffset now)
+    {
+        const string Idle = $"(is_valid = 0 OR updated_at = 0) AND {OfConnection}";
+        long nowMs = now.ToUnixTimeMilliseconds();
+        long oldMs = (now - CardLimits.OutsideTokenIdle).ToUnixTimeMilliseconds();
+
+        // A learned token may be charging, so it is only hidden first. The next tap finds it again.
+        database.Write(db => db.Execute(
+            $"UPDATE tokens SET idle_from = ?2 WHERE {Idle} AND idle_from IS NULL",
+            connection, nowMs) + db.Execute(
+            $"UPDATE tokens SET idle_from = ?2, misses = ?4 WHERE {Idle} AND idle_from < ?3 "
+                + "AND is_valid AND misses < ?4",
+            connection, nowMs, oldMs, CardLimits.TokenMissesMax));
+        int erased = 0;
+        while (database.Write(ErasePage) is > 0 and var count)
+        {
+            erased += count;
+        }
+
+        return erased;
+
+        // A block also overrides an older, valid version that came through another connection.
+        int ErasePage(SqliteConnection db)
+        {
+            List<long> numbers = db.Select(
+                $"""
+                SELECT number FROM tokens t WHERE {Idle} AND idle_from < ?2 AND (is_valid
+                  OR NOT EXISTS (SELECT 1 FROM tokens WHERE outside_id = t.outside_id AND is_valid))
+                LIMIT ?3
+                """,
+                row => row.GetInt64(0), connection, oldMs, CardLimits.PageCardsMax);
+            numbers.ForEach(each => AddMisses(db, each, CardLimits.TokenMissesKept));
+            return numbers.Count;
+        }
+    }
+
     /// <summary>Removes all cards and tokens of a connection.</summary>
     public void Erase(string connection)
     {

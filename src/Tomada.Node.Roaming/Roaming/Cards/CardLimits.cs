@@ -53,6 +53,10 @@ public static class CardLimits
     /// Until then, sessions that are reported late still reach the backend.</summary>
     public const int TokenMissesKept = 35;
 
+    /// <summary>How long a roaming partner's blocked token is kept. One that was learned from a tap
+    /// is erased if it is not used for twice as long.</summary>
+    public static readonly TimeSpan OutsideTokenIdle = TimeSpan.FromDays(35);
+
     /// <summary>
     /// Attempts to read a responding CPO's copy of the list after a restore. The list is then sent
     /// anyway, because an earlier release cannot return its copy.

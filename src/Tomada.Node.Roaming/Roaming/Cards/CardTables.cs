@@ -153,9 +153,16 @@ internal static class CardTables
         CREATE INDEX tokens_outside ON tokens (outside_id) WHERE outside_id IS NOT NULL;
         """;
 
+    private const string IdleTokens =
+        """
+        -- Since when a roaming partner's blocked or learned token has not changed.
+        ALTER TABLE tokens ADD COLUMN idle_from INTEGER;
+        CREATE INDEX tokens_idle ON tokens (idle_from) WHERE is_valid = 0 OR updated_at = 0;
+        """;
+
     /// <summary>It is a file of its own, so that a large import never delays a vote.</summary>
     public static DatabaseSpec Spec { get; } = Databases.Cards.WithSteps(
-        Cards, Tokens, EarlierTerms, EarlierContracts, OutsideTokens) with
+        Cards, Tokens, EarlierTerms, EarlierContracts, OutsideTokens, IdleTokens) with
     {
         OnCreated = db => db.Execute(
             "INSERT INTO settings VALUES (?1, NULL, 0, 0)", RandomNumberGenerator.GetBytes(32)),

@@ -146,7 +146,7 @@ internal sealed class TokenWriter(
         {
             db.Execute(
                 $"""
-                UPDATE tokens SET ({Columns}, card, misses) = ({Values}, ?8, 0)
+                UPDATE tokens SET ({Columns}, card, misses, idle_from) = ({Values}, ?8, 0, NULL)
                 WHERE number = ?9 AND ({Columns}, card, misses) IS NOT ({Values}, ?8, 0)
                 """,
                 [.. values, known.Number]);

@@ -32,7 +32,7 @@ internal sealed class CpoService
         TimeProvider wall, ILogger logger, CheckSignedValues? checkSigned = null,
         KeepSignedValues? keepSigned = null, int unusedPerEmspMax = CpoLimits.UnusedPerEmspMax,
         FindEarlierTariff? findEarlier = null, FindRemovedEvse? findRemoved = null,
-        ListTariffsSince? listSince = null)
+        ListTariffsSince? listSince = null, Predicate<CpoSession>? mayBeInvoiced = null)
     {
         (_ledger, _index, Wall) = (ledger, database.History, wall);
         Store = new CpoStore(database, wall);
@@ -45,7 +45,10 @@ internal sealed class CpoService
         _billing = new(
             ledger, checkSigned ?? ((_, _, _) => null), keepSigned ?? ((_, _, _, _, _) => null),
             _book, pricing, legs, submitter, new(CpoLimits.SubmissionsMax),
-            database.Holds.LostBeforeMs);
+            database.Holds.LostBeforeMs)
+        {
+            MayBeInvoiced = mayBeInvoiced,
+        };
         RemoteOrders orders = new(
             ledger, _stations, wall, unusedPerEmspMax, Store, _book, pricing, checks,
             new HolderFinder(ledger, calls));
@@ -55,7 +58,8 @@ internal sealed class CpoService
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
         _createWorker = id => new SessionWorker(
-            id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers);
+            id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers,
+            new LateHolders(ledger, submitter));
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
         Review = new SessionReview(ledger, _book, pricing, cards, checks, _billing);
         calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));

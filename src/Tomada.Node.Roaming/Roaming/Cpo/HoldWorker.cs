@@ -65,6 +65,7 @@ internal sealed class HoldWorker(
         CpoSession next = session.Causes.Any(each => SessionLifecycle.DependsOnFacts(each.Code))
             ? session.Apply(billing.ReadFacts(session))
             : session;
+        next = billing.DoubtInvoice(next) ?? next;
         if (CertainPart.MayExist(next) && !ledger.Lacks(next.LedgerId)
             && CertainPart.IsDue(ledger.StateWith(next.Leg), next, ledger.Now()))
         {

@@ -26,6 +26,18 @@ internal sealed class SessionBilling(
 {
     private readonly EarlierReports _earlier = new(ledger);
 
+    /// <summary>Returns whether a restore may have lost a session's invoice to an outside eMSP.
+    /// </summary>
+    public Predicate<CpoSession>? MayBeInvoiced { get; init; }
+
+    /// <summary>Returns the session with that doubt, or null if this changes nothing.</summary>
+    public CpoSession? DoubtInvoice(CpoSession session) =>
+        MayBeInvoiced is not null
+        && session.Apply(new CpoEvent.InvoiceInDoubt()) is var next
+        && !ReferenceEquals(next, session) && MayBeInvoiced(session)
+            ? next
+            : null;
+
     /// <summary>Returns whether the session's next step needs a batch that is being fetched.
     /// </summary>
     public bool AwaitsArchive(CpoSession session) => ledger.Lacks(session.LedgerId)

@@ -16,7 +16,7 @@ namespace Tomada.Node.Roaming.Cpo;
 internal sealed class SessionWorker(
     Digest id, HandlerLedger ledger, TimeProvider wall, SessionBook book, SessionPricing pricing,
     EmspCalls emsp, SessionBilling billing, BackendIntake backend, StationRouter stations,
-    StandingCovers covers)
+    StandingCovers covers, LateHolders holders)
 {
     private static readonly Backoff s_retry = new(CpoLimits.RetryMin, CpoLimits.RetryMax);
 
@@ -36,6 +36,12 @@ internal sealed class SessionWorker(
         try
         {
             (CpoSession session, Task changed) = await book.WatchAsync(id);
+            if (billing.DoubtInvoice(session) is { } doubted)
+            {
+                await book.UpdateAsync(id, now => ReferenceEquals(now, session) ? doubted : null);
+                return Due.Now;
+            }
+
             if (!session.IsOpen && book.TryClose(session))
             {
                 await backend.ReleaseAsync(session);
@@ -335,6 +341,11 @@ internal sealed class SessionWorker(
                 && ++_finalRaises < CpoLimits.FinalRaisesMax)
             {
                 return true;
+            }
+
+            if (!await holders.CreditAsync(session, ct))
+            {
+                return false;
             }
         }
 

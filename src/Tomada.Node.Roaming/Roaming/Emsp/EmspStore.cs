@@ -33,7 +33,7 @@ internal sealed class EmspStore : IDisposable
         Databases.Drivers.WithSteps(
             SessionRows.Schema, SessionRows.BackendChanges, TermsRows.Schema, PlanRows.Schema,
             BillRows.Schema, SessionRows.Days, SessionRows.AdHoc,
-            OutsidePartyRows.Schema + OutsideLineRows.Schema);
+            OutsidePartyRows.Schema + OutsideLineRows.Schema, OutsideLineRows.PaidByHand);
 
     /// <inheritdoc cref="WriteQueue.Closed"/>
     public Task Closed => _writes.Closed;

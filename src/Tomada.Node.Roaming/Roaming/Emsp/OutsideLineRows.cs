@@ -24,7 +24,11 @@ internal sealed record OutsideDebt(
 {
     public Money Unpaid => Total - Paid;
 
-    public Timestamp? Due => ClosedAt?.Plus(OutsideLimits.PayWithin);
+    /// <summary>The minor units of <see cref="Paid"/> that staff have recorded by hand.</summary>
+    public long ByHand { get; init; }
+
+    /// <summary>The wall time at which they did.</summary>
+    public Timestamp ByHandAt { get; init; }
 }
 
 /// <summary>
@@ -44,6 +48,11 @@ internal sealed class OutsideLineRows(SqliteConnection db)
             total INTEGER NOT NULL, paid INTEGER NOT NULL, closed_ms INTEGER,
             PRIMARY KEY (party, currency, period)) STRICT, WITHOUT ROWID;
         CREATE TABLE outside_periods (period INTEGER PRIMARY KEY) STRICT;
+        """;
+
+    public const string PaidByHand = """
+        ALTER TABLE outside_debts ADD COLUMN by_hand INTEGER NOT NULL DEFAULT 0;
+        ALTER TABLE outside_debts ADD COLUMN by_hand_ms INTEGER NOT NULL DEFAULT 0;
         """;
 
     private const string Lines = "outside_lines";
@@ -74,6 +83,10 @@ internal sealed class OutsideLineRows(SqliteConnection db)
 
     public OutsideLine? FindLast(LegId leg) => db.Select(
         Select + " WHERE leg = ?1 ORDER BY number DESC LIMIT 1", Read, $"{leg}").SingleOrDefault();
+
+    /// <summary>Finds a session's sale, unless it is credited.</summary>
+    public OutsideSale? FindSale(LegId leg) =>
+        FindLast(leg) is { Corrects: null } line ? line.Sale : null;
 
     public List<OutsideLine> List(int period, long after, int limit) => db.Select(
         Select + " WHERE period = ?1 AND number > ?2 ORDER BY number LIMIT ?3",
@@ -112,22 +125,29 @@ internal sealed class OutsideLineRows(SqliteConnection db)
 
     /// <summary>Lists the sums that are not zero, the oldest first.</summary>
     public List<OutsideDebt> ListDebts() => db.Select(
-        "SELECT party, period, currency, total, paid, closed_ms FROM outside_debts "
-            + "WHERE total <> 0 ORDER BY period, party, currency",
+        "SELECT party, period, currency, total, paid, closed_ms, by_hand, by_hand_ms "
+            + "FROM outside_debts WHERE total <> 0 ORDER BY period, party, currency",
         row => new OutsideDebt(
             CompanyId.Parse(row.GetString(0)), row.GetInt32(1),
             new Money(row.GetInt64(3), Currency.Parse(row.GetString(2))),
             new Money(row.GetInt64(4), Currency.Parse(row.GetString(2))),
-            row.IsDBNull(5) ? null : new Timestamp(row.GetInt64(5))));
+            row.IsDBNull(5) ? null : new Timestamp(row.GetInt64(5)))
+        {
+            ByHand = row.GetInt64(6),
+            ByHandAt = new Timestamp(row.GetInt64(7)),
+        });
 
     /// <summary>Returns what a party owes, whether it is invoiced or not.</summary>
     public long SumUnpaid(CompanyId party, Currency currency) => db.Number(
         "SELECT ifnull(sum(total - paid), 0) FROM outside_debts WHERE party = ?1 AND currency = ?2",
         party.Value, currency.Code);
 
-    public int SetPaid(OutsideDebt debt, long paid) => db.Execute(
-        "UPDATE outside_debts SET paid = ?4 WHERE party = ?1 AND currency = ?2 AND period = ?3",
-        debt.Party.Value, debt.Total.Currency.Code, debt.Period, paid);
+    /// <summary>Stores what is settled.</summary>
+    public int Save(OutsideDebt debt) => db.Execute(
+        "UPDATE outside_debts SET (paid, by_hand, by_hand_ms) = (?4, ?5, ?6) "
+            + "WHERE party = ?1 AND currency = ?2 AND period = ?3",
+        debt.Party.Value, debt.Total.Currency.Code, debt.Period, debt.Paid.Amount, debt.ByHand,
+        debt.ByHandAt.UnixMs);
 
     private static int MonthAfter(int month) => month % 100 == 12 ? month + 89 : month + 1;
 
@@ -153,7 +173,7 @@ internal sealed class OutsideLineRows(SqliteConnection db)
     }
 
     private void AddDebt(CompanyId party, int period, Money amount) => db.Execute(
-        "INSERT INTO outside_debts VALUES (?1, ?2, ?3, ?4, 0, NULL) "
+        "INSERT INTO outside_debts VALUES (?1, ?2, ?3, ?4, 0, NULL, 0, 0) "
             + "ON CONFLICT DO UPDATE SET total = total + ?4",
         party.Value, amount.Currency.Code, period, amount.Amount);
 }

@@ -40,6 +40,15 @@ internal sealed class OutsideParties(HandlerLedger ledger, EmspStore store)
             }
             : use;
 
+    /// <summary>Returns whether a session without a line may have got one that a restore has lost.
+    /// Staff may have billed a session without a payer to a partner's card.</summary>
+    public bool MayBeInvoiced(CpoSession session, DateTimeOffset restoredAt) =>
+        ledger.State().MayPrecede(session.Start, restoredAt.ToUnixTimeMilliseconds())
+        && store.Read(rows => session.Voucher?.Leg is { } leg
+            ? rows.Find(leg)?.Backend?.Payer is not null && rows.Bills.Outside.FindSale(leg) is null
+            : session is { HasPayer: false, Home: null, Backend: null }
+                && rows.Bills.Outside.IsUsed());
+
     public OutsideParty? Find(string connection, CompanyId id) =>
         store.Read(rows => rows.Parties.Find(connection, id));
 

@@ -37,17 +37,19 @@ internal sealed class CpoFeature(
 
     public override Task<CpoService> StartAsync(CancellationToken cancellationToken)
     {
+        DateTimeOffset? restoredAt =
+            store.Holds.Restore is { IsComplete: false } restore ? restore.At : null;
         CpoService service = new(
             store, HandlerLedger.Of(ledger), peers.Calls, cards.Cards, tasks.Clock, logger,
             (evse, wh, values) => signed.Check(evse, wh, values).Failure, signed.Keep,
             findEarlier: emsp.Tariffs.FindEarlier, findRemoved: emsp.Tariffs.FindRemoved,
-            listSince: emsp.Tariffs.ListSince)
+            listSince: emsp.Tariffs.ListSince,
+            mayBeInvoiced: restoredAt is { } at ? x => emsp.Outside.MayBeInvoiced(x, at) : null)
         {
             UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync,
         };
         emsp.Plans.FindOwn = service.Store.FindByGrant;
-        service.AddWorkers(
-            tasks, store.Holds.Restore is { IsComplete: false } restore ? restore.At : null);
+        service.AddWorkers(tasks, restoredAt);
         health.Add(settings.CheckGateway);
         health.Add(service.InReview.CheckHealth);
         return Task.FromResult(service);

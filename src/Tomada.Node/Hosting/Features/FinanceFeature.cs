@@ -60,11 +60,20 @@ internal static class FinanceFeature
     {
         OutsideAccounts accounts = ActivatorUtilities.CreateInstance<OutsideAccounts>(node);
         BankService bank = node.GetRequiredService<BankService>();
-        bank.ConfirmOutside = paid => accounts.SettleAsync($"{paid}", null, CancellationToken.None);
+        bank.ConfirmOutside = accounts.ConfirmAsync;
         bank.ListOutside = accounts.ListPaymentsAsync;
         TimeSpan period = HealthLimits.InvoicesPeriod;
-        node.GetRequiredService<Supervisor>()
-            .Add(Worker.Every("partner debts", period, accounts.RefreshAsync, new(period, period)));
+        Supervisor tasks = node.GetRequiredService<Supervisor>();
+        tasks.Add(
+            Worker.Every("partner debts", period, accounts.RefreshAsync, new(period, period)));
+        if (node.GetRequiredService<NodeStore>().Holds.Restore is { IsComplete: false } restore)
+        {
+            tasks.Add(new Worker("restored month", ct => accounts.CloseAtAsync(restore.At, ct))
+            {
+                Retry = new(period, period),
+            });
+        }
+
         node.GetRequiredService<HealthSources>().Add(accounts.CheckHealth);
         return accounts;
     }

@@ -64,6 +64,11 @@ export const t = texts({
     'Ask the charge point’s operator for the card, and bill the driver by hand.',
     'Pergunte à operadora do ponto qual foi o cartão e cobre o motorista manualmente.',
   ],
+  'kind.sale-lost': ['Sales lost in a restore', 'Vendas perdidas em uma restauração'],
+  'advice.sale-lost': [
+    'Invoice or credit the difference by hand, unless an invoice that you sent has it.',
+    'Fature ou credite a diferença manualmente, se ela não constar em uma fatura já enviada.',
+  ],
   'kind.cdr-after-restore': ['CDRs sent after a restore', 'CDRs enviados após uma restauração'],
   'advice.cdr-after-restore': [
     'The backend may have kept an earlier CDR with another amount. Compare the two, and correct it there.',

@@ -5,7 +5,8 @@
   import Navigation from '../../../shared/ui/Navigation.svelte';
   import Table from '../../../shared/ui/Table.svelte';
   import type { Tone } from '../../../shared/ui/types';
-  import { cash, language, when } from '../world';
+  import { dayOf } from '../finance/bank/api';
+  import { cash, language } from '../world';
   import { partnerMonthName, type Outside, type PartnerPayment } from './api';
   import MonthInvoices from './MonthInvoices.svelte';
   import { label, t } from './partners.texts';
@@ -52,7 +53,7 @@
       {#if key === 'party'}{row.party}<br /><code class="small">{row.reference}</code>
       {:else if key === 'month'}
         <a href="#/finance/partners/invoices?month={row.period}">{partnerMonthName(row.period, $language)}</a>
-      {:else if key === 'due'}{$when(row.due, 'day')}
+      {:else if key === 'due'}{dayOf(row.dueOn, $language)}
       {:else if key === 'total'}{$cash(row.total)}
       {:else if key === 'paid'}{$cash(row.paid)}
       {:else}

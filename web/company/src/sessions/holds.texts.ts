@@ -104,6 +104,11 @@ export const t = texts({
     'Este nó perdeu a sessão em uma restauração, e {company} não tem o CDR. Se a estação não a '
     + 'informou de novo, fature-a para essa empresa.',
   ],
+  'cause.may-be-invoiced': [
+    'It began before a restore. If an invoice that you sent to a roaming partner lists it, write it off.',
+    'A sessão começou antes de uma restauração. Se ela consta em uma fatura já enviada a um parceiro '
+    + 'de roaming, dê baixa nela.',
+  ],
   'cause.awaits-emsp': ['It waits for the driver’s company.', 'A sessão aguarda a empresa do motorista.'],
   'cause.awaits-acceptance': [
     'It waits for the staff of {company} to accept {cost}.',

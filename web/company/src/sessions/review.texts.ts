@@ -75,6 +75,7 @@ export const t = texts({
   'name.lost-in-restore': ['Lost in a restore', 'Perdida em uma restauração'],
   'name.awaits-emsp': ['Waiting for the driver’s company', 'Aguardando a empresa do motorista'],
   'name.awaits-acceptance': ['Waiting for acceptance', 'Aguardando aceite'],
+  'name.may-be-invoiced': ['May be invoiced already', 'Pode já ter sido faturada'],
   'name.may-repeat-cdr': ['May repeat a CDR', 'Pode repetir um CDR'],
   'name.not-accepted': ['Not accepted', 'Não aceita'],
   'name.station-silent': ['No reports from the station', 'Estação sem enviar dados'],
