@@ -21,8 +21,10 @@ internal static partial class Manual
     /// <summary>The names by which headings of a page are linked to.</summary>
     public static IEnumerable<string> Headings(string page) =>
         from Match heading in Heading().Matches(WithoutBlocks(Text(page)))
-        let words = heading.Groups[1].Value.Trim().ToLowerInvariant()
-        select OddLetter().Replace(words, string.Empty).Replace(' ', '-');
+        select AnchorOf(heading.Groups[1].Value);
+
+    public static string AnchorOf(string heading) =>
+        OddLetter().Replace(heading.Trim().ToLowerInvariant(), string.Empty).Replace(' ', '-');
 
     /// <summary>Commands in the text, in blocks, and after a prompt in transcripts.</summary>
     public static IEnumerable<string> Commands(string page)

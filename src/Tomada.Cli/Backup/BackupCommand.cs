@@ -14,9 +14,9 @@ internal static class BackupCommand
         """
         Back up a running or stopped node to one file.
 
-        The file holds everything that the other members cannot supply: keys, settings, device
+        The file has everything that the other members cannot supply: keys, settings, device
         credentials, reservation codes, cards, sessions and the charging stations' journals. It also
-        holds the blocks, except the old ones of a large chain that another member keeps. Anyone who
+        has the blocks, except the old ones of a large chain that another member keeps. Anyone who
         can read it can act as your company, so encrypt it with --passphrase-file and store it on
         another machine.
 
@@ -27,7 +27,7 @@ internal static class BackupCommand
         """
         Check that a backup is complete and unmodified.
 
-        Reads the whole file and prints what it holds. It needs no node and writes nothing.
+        Reads the whole file and prints what it contains. It needs no node and writes nothing.
 
         Exit codes: 0 intact, 1 truncated, modified, not a backup or wrong passphrase, 3 unreadable.
 

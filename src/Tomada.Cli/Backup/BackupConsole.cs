@@ -15,7 +15,7 @@ internal static class BackupConsole
     public static Option<FileInfo?> Passphrase() => new("--passphrase-file")
     {
         HelpName = "file",
-        Description = "A file that holds the backup's passphrase, on one line. Default: the backup "
+        Description = "A file with the backup's passphrase, on one line. Default: the backup "
             + "is not encrypted.",
     };
 

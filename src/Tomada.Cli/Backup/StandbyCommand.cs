@@ -24,7 +24,7 @@ internal static class StandbyCommand
         Create a standby's data directory from a backup of the active node.
 
         Afterwards, set this machine's addresses in tomada.json, and start the standby with
-        'tomada node'. It holds the company's keys, so protect it like the active node.
+        'tomada node'. It has the company's keys, so protect it like the active node.
 
         Example: tomada standby create aratu.backup --data aratu
         """;

@@ -17,7 +17,7 @@ internal static class NetworkHelp
         """
         Print an invitation for a new member.
 
-        The invitation identifies the network and holds no secret. Send it to the new member, and
+        The invitation identifies the network and has no secret. Send it to the new member, and
         send the invitation code separately.
 
         Example: tomada network invite --data aratu

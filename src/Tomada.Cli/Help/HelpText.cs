@@ -184,7 +184,8 @@ internal sealed partial class HelpText : SynchronousCommandLineAction
     private static string Paragraphs(string text) =>
         string.Join('\n', text.Trim('\n').Split('\n').Select(line => Wrap("", line, hanging: 0)));
 
-    private static string Wrap(string start, string text, int hanging)
+    /// <summary>Breaks a long line, and indents its continuations.</summary>
+    public static string Wrap(string start, string text, int hanging)
     {
         string line = (start + text).TrimEnd();
         int at = line.Length <= Columns ? -1 : line.LastIndexOf(' ', Columns);

@@ -49,7 +49,7 @@ internal sealed class SimulateBackend
 
     private readonly Option<FileInfo?> _tokenFile = new("--token-file")
     {
-        Description = "With --url, the file that holds the node's token A. Without --url, the "
+        Description = "With --url, the file with the node's token A. Without --url, the "
             + "file to write the backend's token A to. Default: print the token.",
     };
 

@@ -91,25 +91,23 @@ public partial class LimitReferenceTests
     /// <summary>Parses the speed limits of roads, and holds no limits of Tomada.</summary>
     private const string RoadSpeeds = "SpeedLimits";
 
-    private static readonly ILookup<string, string> s_internal = (
-        from line in Repository.Lines("test/Tomada.Tidy.Tests/Reference/internal-limits.txt")
-        where !line.StartsWith('#')
-        let words = line.Split(' ')
-        from name in words.Skip(1)
-        select (Class: words[0], Name: name)).ToLookup(each => each.Class, each => each.Name);
-
     [Fact]
     public void The_page_of_limits_is_current() => GeneratedPage.AssertCurrent(
-        "docs/reference/limits.md",
-        string.Concat(s_areas.Where(area => !s_internal[area.Class].Contains("*"))
-            .Select(area => Section(area.Heading, ClassOf(area)))));
+        NamedLimits.Page,
+        string.Concat(s_areas.Select(area => Section(area.Heading, ClassOf(area)))));
 
     [Fact]
-    public void Every_limit_that_is_left_out_exists() => Faults.AssertNone(
-        from names in s_internal
+    public void Every_linked_limit_exists() => Faults.AssertNone(
+        from names in NamedLimits.Linked
         let type = ClassOf(s_areas.Single(area => area.Class == names.Key))
-        from name in names.Except(["*", .. LimitsOf(type).Select(limit => limit.Name)])
-        select $"internal-limits.txt names {names.Key}.{name}, which does not exist");
+        from name in names.Except(LimitsOf(type).Select(limit => limit.Name))
+        select $"linked-limits.txt names {names.Key}.{name}, which does not exist");
+
+    [Fact]
+    public void Every_link_to_a_section_leads_to_a_limit() => Faults.AssertNone(
+        from area in s_areas
+        where NamedLimits.IsLinked(area.Heading) && !NamedLimits.Linked.Contains(area.Class)
+        select $"a page links to '{area.Heading}'; add the limit to linked-limits.txt");
 
     [Fact]
     public void Every_class_of_limits_has_a_section() => Assert.Equal(
@@ -142,14 +140,32 @@ public partial class LimitReferenceTests
     private static Type ClassOf((string Heading, string Project, string Class) area) =>
         Assembly.Load($"Tomada.{area.Project}").GetTypes().Single(type => type.Name == area.Class);
 
-    private static string Section(string heading, Type type) =>
-        $"## {heading}\n\n" + Markdown.Paragraph($"{Comments.Of(type)} Source: `{type.Name}`.")
-        + Markdown.Table(
-            ["Name", "Value", "Description"],
-            from limit in LimitsOf(type)
-            where !s_internal[type.Name].Contains(limit.Name)
+    private static string Section(string heading, Type type)
+    {
+        (string Name, object Value, string? Comment)[] all = [.. LimitsOf(type)];
+        HashSet<string> shown = [];
+        Show(name => NamedLimits.IsNamed(heading, type.Name, name));
+        return shown.Count == 0 ? "" : $"## {heading}\n\n" + Markdown.Table(
+            [$"`{type.Name}`", "Value", "Description"],
+            from limit in all
+            where shown.Contains(limit.Name)
             let value = Units.Show(limit.Name, limit.Value)
             select new[] { $"`{limit.Name}`", value, limit.Comment ?? "" });
+
+        // A description can name further limits of its class.
+        void Show(Func<string, bool> isNamed)
+        {
+            foreach ((string name, _, string? comment) in all)
+            {
+                if (isNamed(name) && shown.Add(name) && comment is not null)
+                {
+                    Show(other => comment.Contains(
+                        other.Count(char.IsUpper) > 1 ? other : $"`{other}`",
+                        StringComparison.Ordinal));
+                }
+            }
+        }
+    }
 
     private static IEnumerable<(string Name, object Value, string? Comment)> LimitsOf(Type type) =>
     [

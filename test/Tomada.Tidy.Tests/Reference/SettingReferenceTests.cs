@@ -71,18 +71,30 @@ public partial class SettingReferenceTests
         RecordField[] fields = [.. FieldsOf(type)];
         string table = Markdown.Table(
             ["Setting", "Variable", "Required", "Allowed values", "Description"],
-            fields.Select(field => new[]
+            from field in fields
+            let shown = ListenerOf(field) ?? field
+            let name = prefix + field.Name + (ListenerOf(field) is null ? "" : ".listen")
+            select new[]
             {
-                $"`{prefix}{field.Name}`",
-                $"`{VariableOf(prefix + field.Name)}`",
+                $"`{name}`",
+                $"`{VariableOf(name)}`",
                 field.IsRequired ? "yes" : "no",
-                IsObject(field) ? LinkTo(prefix + field.Name) : field.Allowed,
+                IsObject(shown) ? LinkTo(name) : CommonForm().Replace(shown.Allowed, ""),
                 DescriptionOf(PropertyOf(type, field)),
-            }));
+            });
         IEnumerable<string> inner =
-            fields.Where(IsObject).Select(field => Section(field.Type, prefix + field.Name));
+            from field in fields
+            where IsObject(field) && ListenerOf(field) is null
+            select Section(field.Type, prefix + field.Name);
         return $"## {(path is null ? "Top level" : $"`{path}`")}\n\n{table}{string.Concat(inner)}";
     }
+
+    /// <summary>Returns the address of an object that has nothing else, and so needs no table.
+    /// </summary>
+    private static RecordField? ListenerOf(RecordField field) =>
+        IsObject(field) && FieldsOf(field.Type).ToArray() is [{ Name: "listen" } only]
+            ? only
+            : null;
 
     private static string VariableOf(string path) =>
         EnvironmentSettings.All.Single(each => string.Join('.', each.Path) == path).Variable;
@@ -110,6 +122,10 @@ public partial class SettingReferenceTests
 
     [GeneratedRegex(@"```json\n(.*?)```", RegexOptions.Singleline)]
     private static partial Regex JsonBlock();
+
+    /// <summary>The details of the forms that the page explains once, above its tables.</summary>
+    [GeneratedRegex("(?<=^(IP|host):port).*| UTF-8| without control characters")]
+    private static partial Regex CommonForm();
 
     [GeneratedRegex("[0-9]+")]
     private static partial Regex Number();
