@@ -3,6 +3,7 @@
 # compiled (an executable to use instead of compiling one).
 
 program=src/Tomada.Cli/Tomada.Cli.csproj
+notices=THIRD-PARTY-NOTICES.txt
 
 # Checks for the Debian tools that a format needs.
 require_for() { # format
@@ -58,8 +59,25 @@ build_program() { # command, arguments...
   "${hears_interrupt[@]}" dotnet "$1" "$root/$program" "${dotnet_options[@]}" "${@:2}"
 }
 
+# Restores into a folder of its own, because the checkout's last restore can be for another format.
+write_notices() { # file, options of the build...
+  dotnet restore "$root/$program" -nologo -v quiet -nodeReuse:false -p:NuGetAudit=false \
+    --artifacts-path "$work/restored" "${@:2}" \
+    && node "$root/eng/package/notices.mjs" "$work/restored/obj/Tomada.Cli/project.assets.json" "$1"
+}
+
+# Appends the notices to an executable, so that every copy of the single file has them. The loader
+# ignores these bytes. A file from an earlier run loses its old notices.
+append_notices() { # executable, notices
+  local start
+  start=$(LC_ALL=C grep -abxF -m 1 "$(head -1 "$2")" "$1" | cut -d: -f1)
+  [ -z "$start" ] || truncate -s $((start - 1)) "$1" || return
+  { echo && cat "$2"; } >> "$1"
+}
+
 make_tool() {
-  step "tool" build_program pack -o "$out"
+  step "license notices, tool" write_notices "$work/$notices"
+  step "tool" build_program pack -o "$out" -p:TomadaNotices="$work/$notices"
   made+=("$out/tomada.$version.nupkg|dotnet tool install --global tomada --source $(printf %q "$out")")
 }
 
@@ -67,11 +85,14 @@ make_tool() {
 compile() { # arch
   local folder=$work/program-$1
   [ -d "$folder" ] && return 0
+  mkdir -m 755 "$folder" || exit 3
+  step "license notices, $1" write_notices "$folder/$notices" -r "linux-$1" -p:TomadaNative=true
   if [ -z "$compiled" ]; then
     step "native code, $1 (10 to 20 minutes on two cores)" build_program publish -r "linux-$1" \
       -p:TomadaNative=true -o "$work/published-$1"
   fi
   install -D -m 755 "${compiled:-$work/published-$1/tomada}" "$folder/tomada" || exit 3
+  append_notices "$folder/tomada" "$folder/$notices" || exit 3
 }
 
 # Prints the oldest glibc that an executable and the libraries inside it run on. It depends on the
@@ -105,7 +126,7 @@ build_deb() ( # arch, Debian's name for it, folder, file
   ln -s ../lib/tomada/tomada "$3/usr/bin/tomada"
   cp "$source"/tomada{.service,-backup.service,-backup.timer} "$3/usr/lib/systemd/system/"
   cp "$root/LICENSE" "$3/usr/share/doc/tomada/copyright"
-  cp "$root/src/Tomada.Settlement/Invoices/Fonts/OFL.txt" "$3/usr/share/doc/tomada/"
+  mv "$3/usr/lib/tomada/$notices" "$3/usr/share/doc/tomada/"
   cp -r "$root/deploy" "$3/usr/share/tomada"
   # The manual keeps its place in the checkout, so that its links work.
   cp -r "$root"/{docs,*.md} "$3/usr/share/doc/tomada/"

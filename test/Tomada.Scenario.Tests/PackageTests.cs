@@ -14,6 +14,8 @@ public sealed partial class PackageTests(OutsideNetwork network)
 
     private const string Data = "/var/lib/tomada";
 
+    private const string Notices = "THIRD-PARTY-NOTICES.txt";
+
     [Fact(Timeout = TestMs)]
     public async Task The_checkouts_program_runs_through_a_symbolic_link_and_names_its_version()
     {
@@ -34,6 +36,9 @@ public sealed partial class PackageTests(OutsideNetwork network)
         await Packages.PassAsync(
             stop, "env", $"HOME={network.NewFolder()}", "dotnet", "tool", "install", "tomada",
             "--tool-path", tools, "--source", packages);
+        string notices =
+            Assert.Single(Directory.GetFiles(tools, Notices, SearchOption.AllDirectories));
+        AssertNotices(notices, hasRuntime: false);
         await PlaysTheDemoAsync(tools, Path.Combine(tools, "tomada"), stop, "--ocpi");
     }
 
@@ -66,12 +71,11 @@ public sealed partial class PackageTests(OutsideNetwork network)
         (string folder, string root) = (network.NewFolder(), network.NewFolder());
 
         // Any executable will do here, and compiling the native one takes minutes.
-        await Packages.PassAsync(
-            stop, Path.Combine(Packages.Checkout, "package"), "--out", folder, "--arch", "x64",
-            "--program", "/bin/true", "deb");
-        await Packages.PassAsync(stop, "dpkg-deb", "-x", Directory.GetFiles(folder)[0], root);
+        string package = await Packages.MakeAsync("deb", folder, "/bin/true", stop);
+        await Packages.PassAsync(stop, "dpkg-deb", "-x", package, root);
         Assert.True(File.Exists($"{root}/usr/share/doc/tomada/docs/how-to/runbook.md"));
         Assert.True(File.Exists($"{root}/usr/share/doc/tomada/deploy/helm/tomada/Chart.yaml"));
+        AssertNotices($"{root}/usr/share/doc/tomada/{Notices}");
         Assert.True(File.Exists($"{root}/usr/sbin/tomada-setup"));
         Assert.True(File.Exists($"{root}/usr/lib/systemd/system/tomada-backup.timer"));
 
@@ -137,6 +141,7 @@ public sealed partial class PackageTests(OutsideNetwork network)
             await Packages.PassAsync(stop, "tar", "-xf", $"{image}/{layer}", "-C", root);
         }
 
+        AssertNotices($"{root}/app/{Notices}");
         JsonNode config = Read(manifest["Config"]!.GetValue<string>())["config"]!;
         string user = config["User"]!.GetValue<string>();
         IEnumerable<string> settings = config["Env"]!.AsArray().SelectMany(
@@ -149,6 +154,76 @@ public sealed partial class PackageTests(OutsideNetwork network)
 
         JsonNode Read(string file) =>
             JsonNode.Parse(File.ReadAllText(Path.Combine(image, file)))!;
+    }
+
+    [Fact(Timeout = TestMs)]
+    public async Task A_single_file_has_its_notices_once_even_if_it_is_packaged_again()
+    {
+        CheckLevel.RequireLong(unless: TestedProgram.Chosen is not null);
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        string first = await Packages.MakeAsync("single", network.NewFolder(), "/bin/true", stop);
+        string second = await Packages.MakeAsync("single", network.NewFolder(), first, stop);
+
+        AssertNotices(first);
+        await Packages.PassAsync(stop, "cmp", first, second);
+        await Packages.PassAsync(stop, second);
+    }
+
+    [Fact(Timeout = TestMs)]
+    public async Task Every_dependency_has_a_known_license()
+    {
+        string file = Path.Combine(network.NewFolder(), Notices);
+        await Packages.PassAsync(
+            TestContext.Current.CancellationToken, "node", NoticesScript,
+            $"{Packages.Checkout}/artifacts/obj/Tomada.Cli/project.assets.json", file);
+
+        AssertNotices(file, hasRuntime: null);
+    }
+
+    [Theory(Timeout = TestMs)]
+    [InlineData("", "has an unknown license (none stated)")]
+    [InlineData("GPL-3.0-only", "has an unknown license (GPL-3.0-only)")]
+    [InlineData("MIT AND GPL-3.0-only", "has an unknown license")]
+    [InlineData("ISC", "lacks the text of ISC")]
+    [InlineData("MIT", "lacks a copyright line")]
+    public async Task An_incomplete_notice_stops_the_packaging(string license, string error)
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        string folder = network.NewFolder();
+        Directory.CreateDirectory($"{folder}/new/1.0");
+        await File.WriteAllTextAsync(
+            $"{folder}/new/1.0/new.nuspec",
+            $"""<license type="expression">{license}</license>""", stop);
+        string assets = $$"""
+            { "packageFolders": { "{{folder}}": {} }, "project": { "frameworks": {} },
+              "targets": { "net": { "New/1.0": { "type": "package", "native": { "a.so": {} } } } } }
+            """;
+        await File.WriteAllTextAsync($"{folder}/assets.json", assets, stop);
+
+        Ended ended = await Packages.RunAsync(
+            stop, "node", NoticesScript, $"{folder}/assets.json", $"{folder}/{Notices}");
+
+        Assert.Equal(1, ended.ExitCode);
+        Assert.Contains($"New 1.0 {error}", ended.Errors, StringComparison.Ordinal);
+    }
+
+    private static string NoticesScript => $"{Packages.Checkout}/eng/package/notices.mjs";
+
+    /// <summary>Looks for one component of each kind, and for tools that are not shipped.</summary>
+    private static void AssertNotices(string file, bool? hasRuntime = true)
+    {
+        string text = File.ReadAllText(file);
+        string[] shipped =
+        [
+            "The Tomada authors", "\nMQTTnet ", "Frank Denis", "It contains SQLite", "\nleaflet ",
+            "\nmqtt-packet ", "The Inter Project Authors", "\nNoto Sans ", "\nGeoNames",
+            "SIL OPEN FONT LICENSE", "TERMS AND CONDITIONS FOR USE",
+        ];
+        Assert.All(shipped, each => Assert.Contains(each, text, StringComparison.Ordinal));
+        Assert.DoesNotMatch(@"\n(Grpc\.Tools|lightningcss|eslint) \d", text);
+        bool namesRuntime =
+            text.Contains("\nMicrosoft.NETCore.App.Runtime.", StringComparison.Ordinal);
+        Assert.Equal(hasRuntime ?? namesRuntime, namesRuntime);
     }
 
     /// <summary>How bwrap shows a folder as a whole machine.</summary>

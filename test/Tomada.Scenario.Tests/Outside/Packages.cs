@@ -9,10 +9,15 @@ internal static class Packages
     public static string Checkout { get; } = FindCheckout();
 
     /// <summary>Makes one form in an empty folder and returns its file.</summary>
-    public static async Task<string> MakeAsync(string form, string folder, CancellationToken stop)
+    public static Task<string> MakeAsync(string form, string folder, CancellationToken stop) =>
+        MakeAsync(form, folder, TestedProgram.Chosen, stop);
+
+    /// <summary>Makes one form with a given executable, or compiles one.</summary>
+    public static async Task<string> MakeAsync(
+        string form, string folder, string? program, CancellationToken stop)
     {
         string arch = RuntimeInformation.OSArchitecture == Architecture.Arm64 ? "arm64" : "x64";
-        string[] native = TestedProgram.Chosen is { } program ? ["--program", program] : [];
+        string[] native = program is null ? [] : ["--program", program];
         Ended made = await RunAsync(
             stop,
             [Path.Combine(Checkout, "package"), "--out", folder, "--arch", arch, .. native, form]);
