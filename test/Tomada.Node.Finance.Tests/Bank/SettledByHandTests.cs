@@ -22,4 +22,24 @@ public sealed class SettledByHandTests
 
         Assert.Equal(result, bank[TestBank.One].Result);
     }
+
+    [Fact]
+    public void A_recorded_transfer_that_the_bank_books_a_day_later_counts_once()
+    {
+        using TestBank bank = new() { ByHand = new(8_000, new DateOnly(2026, 12, 10)) };
+
+        bank.Import([new Booking(60, TestBank.One, "1", 9), new(20, TestBank.One, "2", 11)]);
+
+        Assert.Equal("UNDERPAID", bank[TestBank.One].Result);
+    }
+
+    [Fact]
+    public void One_transfer_pays_the_rest_of_two_payments()
+    {
+        using TestBank bank = new() { ByHand = new(3_000, new DateOnly(2026, 12, 10)) };
+
+        bank.Import([new Booking(140, $"{TestBank.One} {TestBank.Two}", "1", 20)]);
+
+        Assert.Equal(("PAID", "PAID"), (bank[TestBank.One].Result, bank[TestBank.Two].Result));
+    }
 }

@@ -85,6 +85,18 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
             undecided.Select(read).OfType<string>().Distinct().Skip(1).Any();
     }
 
+    /// <summary>Returns the payments' amounts, less what staff have recorded by hand if the entry
+    /// equals the sum of the rest.</summary>
+    private static (OwnPayment, long)[] ListOwed(BankEntry entry, OwnPayment[] payments)
+    {
+        (OwnPayment Payment, long Amount)[] rest =
+            [.. payments.Select(x => (x, x.Payment.Amount.Amount - x.ByHand.Amount))];
+        long value = Math.Abs(ValueOf(entry, payments[0].Payment.Amount.Currency) ?? 0);
+        return rest.All(x => x.Amount > 0) && rest.Sum(x => (decimal)x.Amount) == value
+            ? rest
+            : [.. payments.Select(each => (each, each.Payment.Amount.Amount))];
+    }
+
     private void Add(OwnPayment payment, EntryShare share)
     {
         _taken.Add(share.Entry.Id);
@@ -103,10 +115,9 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
 
         int sign = entry.Bank.IsReversal ? -1 : Math.Sign(Toward(first, value));
         long left = Math.Abs(value);
-        foreach (OwnPayment payment in payments)
+        foreach ((OwnPayment payment, long owed) in ListOwed(entry.Bank, payments))
         {
-            long part =
-                payment == payments[^1] ? left : Math.Min(left, payment.Payment.Amount.Amount);
+            long part = payment == payments[^1] ? left : Math.Min(left, owed);
             left -= part;
             Add(payment, new EntryShare(entry, sign * part));
         }
@@ -130,7 +141,7 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
             bool isClear = named.All(each => each.Length <= 1 || each.Any(certain.Contains));
             Split(
                 entry,
-                [.. (isClear ? certain.Distinct() : payments).Select(Whole)],
+                ListOwed(bank, isClear ? [.. certain.Distinct()] : payments),
                 isClear ? null : EntryProblem.AmbiguousReference);
         }
         else if (OrderedBy(bank) is [_, ..] ordered)
@@ -143,8 +154,6 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
                 ? EntryProblem.DamagedReference
                 : EntryProblem.UnknownReference));
         }
-
-        static (OwnPayment, long) Whole(OwnPayment each) => (each, each.Payment.Amount.Amount);
     }
 
     /// <summary>Finds the payments of a collective debit by the IDs of its payment file.</summary>

@@ -48,7 +48,7 @@ public readonly record struct SettledByHand(long Amount, DateOnly Day)
     /// after staff have recorded it, so one of the same amount never counts twice.</summary>
     internal long Beyond(IEnumerable<EntryShare> transfers)
     {
-        (long amount, DateOnly day) = this;
+        (long amount, DateOnly day) = (Amount, Day.AddDays(BankJournalLimits.BookingLagDays));
         decimal included = transfers
             .Where(x => x.Amount == amount || (x.Amount < amount && !(x.Entry.Bank.Day > day)))
             .Sum(each => (decimal)each.Amount);
