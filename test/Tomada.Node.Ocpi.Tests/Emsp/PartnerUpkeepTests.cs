@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
@@ -65,10 +64,24 @@ public sealed class PartnerUpkeepTests : IAsyncDisposable
         await Eventually.UntilAsync(() => Problems().Count > 0);
         Assert.Contains("CDRs for 0.33 BRL", Assert.Single(Problems()).Text);
 
+        // The other one is on an invoice, so the partner must get no CDR without cost.
+        LegId invoiced = Own.Cpo.Store.Find(held)!.Voucher!.Leg;
+        await Own.Control.DecideSessionAsync($"{held}", "write-off", new(), Stop);
+        await Eventually.UntilAsync(() => !Own.Cpo.Store.Find(held)!.IsOpen);
+
         // Staff find it on no invoice, so it belongs to the next month.
         await Own.Control.BillSessionAsync($"{ended.Id}", new(), Stop);
         await _world.WaitForDebtAsync(Abc, 44);
         Assert.Equal(22, (await Own.Control.OutsideAsync(Stop)).Payments.Sum(x => x.Total.Amount));
+        await Eventually.UntilAsync(() => CountCdrs(ended.Voucher!.Leg) > 0);
+        Assert.Equal(0, CountCdrs(invoiced));
+
+        await Own.Context.Problems.ClearAsync(hub.Name, LostSales.Problem, $"{lost}");
+        await new LostSales(Own.Context, Own.Emsp).ListAsync(hub.Name, Stop);
+        Assert.Empty(Problems());
+
+        int CountCdrs(LegId leg) =>
+            Own.Context.Database.Read(db => SessionTables.CdrsOf(db, leg)).Count;
 
         List<OcpiProblem> Problems() => Own.Context.Problems.List(hub.Name, LostSales.Problem);
     }

@@ -24,6 +24,14 @@ internal sealed class LostSales(OcpiContext context, EmspService emsp)
             return;
         }
 
+        // Staff must not get a problem again that they have dealt with.
+        if (context.Database.Read(db => db.Number(
+            "SELECT count(*) FROM pulls WHERE (connection, module, pulled_at) = (?1, ?2, ?3)",
+            connection, Problem, restoredMs)) > 0)
+        {
+            return;
+        }
+
         long after = 0;
         while (ReadPage(connection, after, restoredMs) is [.., var last] page)
         {
@@ -32,6 +40,10 @@ internal sealed class LostSales(OcpiContext context, EmspService emsp)
                 .OfType<OcpiProblem>().Select(context.Problems.RaiseAsync));
             after = last.Number;
         }
+
+        await context.Database.WriteAsync(db => db.Execute(
+            "INSERT OR REPLACE INTO pulls VALUES (?1, ?2, ?3, ?3)",
+            connection, Problem, restoredMs));
     }
 
     private List<Sent> ReadPage(string connection, long after, long restoredMs) =>

@@ -195,7 +195,7 @@ internal sealed class SessionFollower(
             : StatusOf(history.State, session);
         int known = cdrs.Count;
         JsonObject? body = shown is null ? null : json.Session(shown, status);
-        if (local?.State == CpoState.Held)
+        if (local?.State == CpoState.Held || (known == 0 && MayBeInvoiced(session, local)))
         {
             // Nobody pays for a session that waits for review, even if it was billed before.
             Bill(cdrs, json, OwedCharge.OffLedgerKey(leg), null);
@@ -218,6 +218,12 @@ internal sealed class SessionFollower(
                 each => OcpiProblems.Clear(db, each.Name, UnmatchedProblem, leg.ToString()));
         };
     }
+
+    /// <summary>Staff write off a sale that is on an invoice which a restore has lost. A CDR
+    /// without cost would contradict that invoice.</summary>
+    private bool MayBeInvoiced(DriverSession session, CpoSession? local) =>
+        local?.State == CpoState.WrittenOff && session.Backend?.Payer is not null
+        && context.Ledger.State().MayPrecede(local.Start, context.RestoredAtMs);
 
     private OwedCharge? FindLive(
         HistoryView history, OcpiConnection connection, DriverSession session, CpoSession? local,
