@@ -72,8 +72,10 @@ internal sealed class RoamingPartners
             if (erasedAt is not { } last
                 || _context.Clock.GetElapsedTime(last) >= OcpiLimits.FullPullEvery)
             {
-                await Database.RunLongAsync(
-                    () => _tokens.Cards.EraseIdle(partner.Name, _context.Clock.GetUtcNow()));
+                // Only a tap can find an erased token again after the partner unblocks it.
+                await Database.RunLongAsync(() => connection.AuthorizesUnknown
+                    ? _tokens.Cards.EraseIdle(partner.Name, _context.Clock.GetUtcNow())
+                    : 0);
                 erasedAt = _context.Clock.GetTimestamp();
             }
 
