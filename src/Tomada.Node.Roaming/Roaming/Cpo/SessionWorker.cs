@@ -343,7 +343,7 @@ internal sealed class SessionWorker(
                 return true;
             }
 
-            if (!await holders.CreditAsync(session, ct))
+            if (!await holders.CreditAsync(updated, ct))
             {
                 return false;
             }
