@@ -16,8 +16,8 @@
   import { readLocations } from './published';
   import { t } from './setup.texts';
 
-  interface Props { company: string; before: PutLocation | undefined; back: string }
-  const { company, before: published, back }: Props = $props();
+  interface Props { company: string; before: PutLocation | undefined; back: string; networkZone: string | undefined }
+  const { company, before: published, back, networkZone }: Props = $props();
 
   const before = untrack(() => published);
   const streetZoom = 15;
@@ -27,11 +27,14 @@
   const start =
     before && { latitude: before.latitudeE6 / 1e6, longitude: before.longitudeE6 / 1e6 };
 
+  // A browser on a server or in a privacy mode reports UTC wherever it is.
+  const likelyZone = ownZone() === 'UTC' ? untrack(() => networkZone) ?? 'UTC' : ownZone();
+
   const form = $state({
     name: before?.name ?? '',
     address: before?.address ?? '',
     city: before?.city ?? '',
-    timeZone: before?.timeZone ?? ownZone(),
+    timeZone: before?.timeZone ?? likelyZone,
     coordinates: start ? typed(start) : '',
     isAlwaysOpen: before?.hours === undefined,
     lines: before?.hours ? linesOf(before.hours) : days.map(() => '08:00-18:00'),

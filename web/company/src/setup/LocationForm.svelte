@@ -37,7 +37,12 @@
       <ManagedNote what="location" backend={data.backend} />
     {:else}
       {#key data}
-        <LocationEditor company={facts.status.company} before={data.location} {back} />
+        <LocationEditor
+          company={facts.status.company}
+          before={data.location}
+          networkZone={facts.rules?.rules.periodTimeZone}
+          {back}
+        />
       {/key}
     {/if}
   {/snippet}
