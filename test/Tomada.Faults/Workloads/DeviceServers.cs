@@ -101,7 +101,7 @@ public sealed class DeviceServers : IDisposable
         await LaunchAsync(
             GatewayLog,
             () => File.ReadAllText(GatewayLog).Contains("Listening", StringComparison.Ordinal),
-            [.. TestedProgram.Command, "ocpp", "--config", file],
+            [.. TestedProgram.CommandOf(Site.Active.Program), "ocpp", "--config", file],
             stop);
         return new Uri($"ws://{config.Listen}/");
     }
