@@ -70,14 +70,13 @@ public partial class SettingReferenceTests
         string prefix = path is null ? "" : $"{path}.";
         RecordField[] fields = [.. FieldsOf(type)];
         string table = Markdown.Table(
-            ["Setting", "Variable", "Required", "Allowed values", "Description"],
+            ["Setting", "Required", "Allowed values", "Description"],
             from field in fields
             let shown = ListenerOf(field) ?? field
             let name = prefix + field.Name + (ListenerOf(field) is null ? "" : ".listen")
             select new[]
             {
                 $"`{name}`",
-                $"`{VariableOf(name)}`",
                 field.IsRequired ? "yes" : "no",
                 IsObject(shown) ? LinkTo(name) : CommonForm().Replace(shown.Allowed, ""),
                 DescriptionOf(PropertyOf(type, field)),
@@ -95,9 +94,6 @@ public partial class SettingReferenceTests
         IsObject(field) && FieldsOf(field.Type).ToArray() is [{ Name: "listen" } only]
             ? only
             : null;
-
-    private static string VariableOf(string path) =>
-        EnvironmentSettings.All.Single(each => string.Join('.', each.Path) == path).Variable;
 
     private static bool IsObject(RecordField field) =>
         field.Type.Name.EndsWith("Config", StringComparison.Ordinal);
