@@ -23,6 +23,14 @@ internal static partial class Manual
         from Match heading in Heading().Matches(WithoutBlocks(Text(page)))
         select AnchorOf(heading.Groups[1].Value);
 
+    /// <summary>Returns the headings of a page to which other pages link.</summary>
+    public static HashSet<string> HeadingsLinkedFromOthers(string page) =>
+    [
+        .. from link in Pages.Where(each => each != page).SelectMany(Links)
+           where link.Path == page
+           select link.Heading,
+    ];
+
     public static string AnchorOf(string heading) =>
         OddLetter().Replace(heading.Trim().ToLowerInvariant(), string.Empty).Replace(' ', '-');
 

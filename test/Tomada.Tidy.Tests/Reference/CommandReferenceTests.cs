@@ -6,9 +6,13 @@ using Xunit;
 
 namespace Tomada.Tidy.Tests.Reference;
 
-/// <summary>Generates the command reference from the help, without its repetitions.</summary>
+/// <summary>Generates the command reference, which is an excerpt of the help.</summary>
 public partial class CommandReferenceTests
 {
+    private const string Page = "docs/reference/commands.md";
+
+    private static readonly HashSet<string> s_linked = Manual.HeadingsLinkedFromOthers(Page);
+
     [Fact]
     public void The_command_reference_is_current()
     {
@@ -28,7 +32,7 @@ public partial class CommandReferenceTests
         }
 
         text.Append($"## Shared options\n\n{Block([Table(global)])}");
-        GeneratedPage.AssertCurrent("docs/reference/commands.md", text.ToString());
+        GeneratedPage.AssertCurrent(Page, text.ToString());
     }
 
     /// <summary>Describes a top-level command and all commands below it.</summary>
@@ -52,26 +56,41 @@ public partial class CommandReferenceTests
     }
 
     /// <summary>
-    /// Leaves out the list of subcommands, which follow, and a single example, which repeats the
-    /// usage line.
+    /// Returns the summary, exit codes, warnings, usage and options. A command to which another
+    /// page links keeps its whole description, because that page relies on it.
     /// </summary>
     private static List<string> Parts(Command command, Row[] shared)
     {
         string[] help = HelpText.Of(command).TrimEnd().Split("\n\n");
         int at = Array.FindIndex(help, each => Begins(each, "Usage: "));
         string usage = GroupUsage().Replace(help[at], "").TrimEnd();
-        List<string> parts = [.. help[..at]];
+        bool isLinked = s_linked.Contains(Manual.AnchorOf(HelpText.PathOf(command)));
+        List<string> parts =
+            [help[0], .. help[1..at].Where(each => isLinked || ExitCodeOrWarning().IsMatch(each))];
         if (usage.Length > 0)
         {
             Row[] rows = [.. RowsOf(command)];
-            string names = string.Join(", ", rows.Intersect(shared).Select(each => each.Name)
-                .Where(name => !usage.Contains(name, StringComparison.Ordinal)));
-            parts.Add($"{usage}\n{Table([.. rows.Except(shared)])}".TrimEnd()
-                + (names.Length == 0 ? "" : $"\n{Wrap("  Shared: ", names)}"));
+            Row[] asInAdd = [.. rows.Except(shared).Where(row => ChangesAddedValue(command, row))];
+            parts.Add($"{usage}\n{Table([.. rows.Except(shared).Except(asInAdd)])}".TrimEnd()
+                + Line("As in 'add', but unchanged by default", asInAdd)
+                + Line("Shared", rows.Intersect(shared)
+                    .Where(row => !usage.Contains(row.Name, StringComparison.Ordinal))));
         }
 
-        return [.. parts, .. help.SkipWhile(each => !Begins(each, "Examples:"))];
+        return parts;
     }
+
+    /// <summary>Checks whether an option differs from that of 'add' only in its default.</summary>
+    private static bool ChangesAddedValue(Command command, Row row) =>
+        row.Text.Split(" Default: ") is [string meaning, "unchanged."]
+        && command.Parents.OfType<Command>().SelectMany(group => group.Subcommands)
+            .Where(each => each.Name == "add" && each != command).SelectMany(RowsOf)
+            .Any(each => each.Name == row.Name && Begins(each.Text, $"{meaning} Default: "));
+
+    private static string Line(string label, IEnumerable<Row> rows) =>
+        string.Join(", ", rows.Select(each => each.Name)) is { Length: > 0 } names
+            ? $"\n{Wrap($"  {label}: ", names)}"
+            : "";
 
     /// <summary>Returns the most frequent description of each name, if it is repeated.</summary>
     private static Row[] Repeated(IEnumerable<Row> rows) =>
@@ -108,6 +127,9 @@ public partial class CommandReferenceTests
     [GeneratedRegex(@"^(Usage:)? +tomada[a-z -]* COMMAND \[options\][\s\S]*",
         RegexOptions.Multiline)]
     private static partial Regex GroupUsage();
+
+    [GeneratedRegex(@"[Ee]xits?\s+(with\s+)?code|cannot\s+(be\s+)?undo|^Use (it|this) only")]
+    private static partial Regex ExitCodeOrWarning();
 
     [GeneratedRegex(@"\n  (?=\S)")]
     private static partial Regex RowStart();

@@ -11,12 +11,7 @@ internal static partial class NamedLimits
 
     private static readonly HashSet<string> s_codes = [.. s_otherPages.SelectMany(Manual.Codes)];
 
-    private static readonly HashSet<string> s_anchors =
-    [
-        .. from link in s_otherPages.SelectMany(Manual.Links)
-           where link.Path == Page
-           select link.Heading,
-    ];
+    private static readonly HashSet<string> s_anchors = Manual.HeadingsLinkedFromOthers(Page);
 
     private static readonly HashSet<string> s_inMessages =
     [
