@@ -37,16 +37,11 @@ internal static class ControlDocument
     /// <summary>Lists the routes as a Markdown table.</summary>
     public static IEnumerable<string> RouteTable(IEnumerable<RouteEndpoint> served) =>
     [
-        "| Route | Role | Request | Response | Purpose |",
-        "|---|---|---|---|---|",
+        "| Route | Role | Purpose |",
+        "|---|---|---|",
         .. from endpoint in served
            let route = endpoint.Metadata.GetRequiredMetadata<ControlRoute>()
-           let bodies = endpoint.Metadata.GetRequiredMetadata<ControlBodies>()
-           let query = route.Parameters.Where(each => !IsInPath(route, each))
-               .Select(each => $"`?{each.Name}`")
-           let request = bodies.Request is null ? query : query.Prepend(SchemaName(bodies.Request))
            select $"| `{MethodOf(endpoint)} {PathOf(route)}` | {RolesText(route.Roles)} "
-               + $"| {string.Join(", ", request)} | {SchemaName(bodies.Response)} "
                + $"| {route.Summary} |",
     ];
 
@@ -77,19 +72,6 @@ internal static class ControlDocument
         StaffRole.Token => "control token only",
         _ => string.Join(" or ", roles.Names().Select(each => $"`{each}`")),
     };
-
-    private static string SchemaName(Type? type)
-    {
-        if (type is null || type == typeof(string) || type == typeof(Stream))
-        {
-            return type is null ? "none" : "a file";
-        }
-
-        return "`" + type.Name
-            .Replace("Answer", "", StringComparison.Ordinal)
-            .Replace(nameof(String), "string", StringComparison.Ordinal)
-            .Replace(nameof(Body), "LedgerBody", StringComparison.Ordinal) + "`";
-    }
 
     /// <summary>Translates a route's metadata into the form that the generator reads.</summary>
     private static RouteEndpoint WithApiMetadata(RouteEndpoint endpoint)
