@@ -252,6 +252,7 @@ public class LifecycleTests
             new CdrCreated(cdr), new CdrRevoked(), new NothingToBill(), new CdrRecovered(cdr, true),
             new ListedByEmsp(Emsp), new Superseded(), new BackendVoided(true),
             new BackendCorrected(2), new BackendCorrected(99), new InvoiceInDoubt(),
+            new InvoiceInDoubt(IsDecisionOld: true),
             new LateNews([new(HoldCode.LateReport, EnergyWh: 5)]), new StaffBilled(false),
             new StaffBilled(true), new StaffWroteOff(true), new StaffWroteOff(false),
             new StaffDismissed(cdr), new StaffDismissed(LiveCdr: null),

@@ -124,8 +124,14 @@ public sealed class ControlClient : IDisposable
         GetAsync<DriverBillsAnswer>(
             $"driver-bills?month={Uri.EscapeDataString(month ?? "")}", stop);
 
-    public Task<OutsideAnswer> OutsideAsync(CancellationToken stop) =>
-        GetAsync<OutsideAnswer>("outside", stop);
+    /// <returns>Null from a node of an earlier release, which has no roaming partners.</returns>
+    public async Task<OutsideAnswer?> FindOutsideAsync(CancellationToken stop)
+    {
+        using HttpResponseMessage response = await SendAsync(HttpMethod.Get, "outside", null, stop);
+        return response.StatusCode == HttpStatusCode.NotFound
+            ? null
+            : await ReadAsync<OutsideAnswer>(response, ExitCodes.Failed, stop);
+    }
 
     /// <summary>Gets the lines of a month's bills as CSV.</summary>
     public Task<byte[]> DriverBillFileAsync(

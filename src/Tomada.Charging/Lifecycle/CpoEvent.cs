@@ -83,7 +83,8 @@ public abstract record CpoEvent
     public sealed record ListedByEmsp(CompanyId Home) : CpoEvent;
 
     /// <summary>A restore may have lost its invoice to an eMSP outside the network.</summary>
-    public sealed record InvoiceInDoubt : CpoEvent;
+    /// <param name="IsDecisionOld">Whether the decision of staff may be from the backup.</param>
+    public sealed record InvoiceInDoubt(bool IsDecisionOld = false) : CpoEvent;
 
     /// <summary>The station's own report replaces the session that the eMSP listed.</summary>
     public sealed record Superseded : CpoEvent;

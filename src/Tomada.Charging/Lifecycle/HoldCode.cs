@@ -55,6 +55,7 @@ public enum HoldCode
     CreditTooLate = 35,
     AwaitsCdr = 48,
     ReportDelayed = 49,
+    FeeNotCredited = 51,
 
     // News that arrived after staff had decided.
     LateReport = 36,

@@ -82,6 +82,8 @@ public static partial class HoldSentences
         [HoldCode.CertainEnergyBilled] = "only the certain energy is billed: {detail}",
         [HoldCode.CreditTooLate] =
             "the backend credited it too late to revoke CDR {id}; refund {company} directly",
+        [HoldCode.FeeNotCredited] =
+            "the ledger rejected the credit of no-show fee {id}; refund it to {company}",
         [HoldCode.LateReport] =
             "the station reported {energyWh} Wh after staff had closed the session",
         [HoldCode.LateCdrEnergy] =

@@ -56,6 +56,8 @@ public static class SessionLifecycle
         CdrRevoked => session.State == CpoState.Revoking,
         CdrRecovered => session is
         { State: CpoState.Charging or CpoState.Held or CpoState.Reporting, Decided: null },
+        InvoiceInDoubt { IsDecisionOld: true } =>
+            session is { State: CpoState.Recorded, Decided: not null } or { Request: not null },
         InvoiceInDoubt => IsUndecidedSale(session) && !session.HasCause(HoldCode.MayBeInvoiced),
         BackendVoided or BackendCorrected => session.State != CpoState.Reserved,
         LateNews => session.State != CpoState.Charging,
@@ -94,8 +96,8 @@ public static class SessionLifecycle
         CdrRecovered(var cdr, var isLive) => Recover(session, cdr, isLive),
         ListedByEmsp(var home) =>
             Hold(session with { Home = home }, [new(HoldCode.LostInRestore, home)]),
-        InvoiceInDoubt when session.State == CpoState.Recorded =>
-            Hold(session, [new(HoldCode.MayBeInvoiced)]),
+        InvoiceInDoubt(var isOld) when isOld || session.State == CpoState.Recorded =>
+            Hold(WithoutRequest(session), [new(HoldCode.MayBeInvoiced)]),
         InvoiceInDoubt => Notify(session, session.Causes.Add(new(HoldCode.MayBeInvoiced))),
         Superseded => Enter(session with { Decided = session.Total }, CpoState.WrittenOff),
         BackendVoided(var isLive) =>
@@ -314,8 +316,9 @@ public static class SessionLifecycle
             return billed with { Cost = cdr.DriverTotal };
         }
 
+        HoldCause capped = new(HoldCode.BilledAtCap, cdr.Home, session.Cost, cdr.DriverTotal);
         return cdr.DriverTotal.Amount < session.Cost?.Amount
-            ? Notify(billed, [new(HoldCode.BilledAtCap, cdr.Home, session.Cost, cdr.DriverTotal)])
+            ? Notify(billed, billed.Causes.Add(capped))
             : billed;
     }
 

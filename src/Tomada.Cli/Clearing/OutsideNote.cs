@@ -1,5 +1,4 @@
 using Tomada.Api.Control;
-using Tomada.Common;
 
 namespace Tomada.Cli.Clearing;
 
@@ -9,7 +8,7 @@ internal static class OutsideNote
     /// <summary>Returns a paragraph with what the partners owe, or an empty text.</summary>
     public static async Task<string> ReadDebtsAsync(ControlClient control, CancellationToken stop)
     {
-        if (await FindAsync(control, stop) is not { } outside)
+        if (await control.FindOutsideAsync(stop) is not { } outside)
         {
             return "";
         }
@@ -31,26 +30,12 @@ internal static class OutsideNote
     /// </summary>
     public static async Task WarnAsync(ControlClient control, CancellationToken stop)
     {
-        if (await FindAsync(control, stop) is { } outside
+        if (await control.FindOutsideAsync(stop) is { } outside
             && outside.Parties.Length + outside.Months.Length > 0)
         {
             await Console.Error.WriteLineAsync(
                 "warning: sales to roaming partners are not included; export each closed month "
                 + "with 'tomada company statement YYYYMM'");
-        }
-    }
-
-    private static async Task<OutsideAnswer?> FindAsync(
-        ControlClient control, CancellationToken stop)
-    {
-        try
-        {
-            return await control.OutsideAsync(stop);
-        }
-        catch (UserException)
-        {
-            // A node of an earlier release has no roaming partners.
-            return null;
         }
     }
 }

@@ -45,7 +45,6 @@ public sealed class RestoreHolds
 
     private readonly Database _file;
     private readonly ConcurrentDictionary<Hold, bool> _held = [];
-    private long? _emptyAtMs;
 
     internal RestoreHolds(Database file)
     {
@@ -71,11 +70,14 @@ public sealed class RestoreHolds
     /// <summary>Null if the directory was never restored.</summary>
     public RestoreRecord? Restore { get; private set; }
 
+    /// <summary>The wall time of the last start without a ledger, in Unix milliseconds.</summary>
+    public long? EmptyAtMs { get; private set; }
+
     /// <summary>
     /// The wall time before which the company may have ordered payments or issued invoices that
     /// this directory lacks, in Unix milliseconds. Null if there is no such time.
     /// </summary>
-    public long? LostBeforeMs => new[] { Restore?.At.ToUnixTimeMilliseconds(), _emptyAtMs }.Max();
+    public long? LostBeforeMs => new[] { Restore?.At.ToUnixTimeMilliseconds(), EmptyAtMs }.Max();
 
     /// <summary>The suspended charging stations and cars.</summary>
     public IReadOnlyList<Hold> Devices =>
@@ -111,7 +113,7 @@ public sealed class RestoreHolds
     internal void Reload()
     {
         _file.Read(Read).ForEach(each => _held[each] = true);
-        _emptyAtMs = MetaRows.Read(_file, EmptyKey) is { } bytes
+        EmptyAtMs = MetaRows.Read(_file, EmptyKey) is { } bytes
             ? BinaryPrimitives.ReadInt64BigEndian(bytes)
             : null;
         Restore = _file.Read(connection => connection.Select(

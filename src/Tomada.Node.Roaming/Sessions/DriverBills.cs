@@ -210,8 +210,12 @@ internal sealed class DriverBills(
                 marks.ConvertAll(mark => Price(records, finder, mark)),
                 (rows, book) => book(rows), ct);
         }
-        while (marks.Count == EmspLimits.BatchMax);
+        while (marks.Count == EmspLimits.BatchMax || WasAnyRenewed(marks));
     }
+
+    /// <summary>Such a change is not booked yet, and its month must not close without it.</summary>
+    private bool WasAnyRenewed(List<BillMark> marks) =>
+        store.Read(rows => marks.Exists(each => rows.FindMark(each.Leg)?.Number > each.Number));
 
     private void Book(BillRows rows, BillMark mark, DriverSale? found)
     {

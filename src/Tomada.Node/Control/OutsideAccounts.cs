@@ -4,7 +4,6 @@ using Tomada.Ledger;
 using Tomada.Node.Agreements;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
-using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sessions;
@@ -54,23 +53,6 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
         await bills.CloseOutsideAsync(bills.Current.Plus(-1), ct);
         await bills.CloseOutsideAsync(bills.Current, ct);
         await RefreshAsync(ct);
-    }
-
-    /// <summary>Closes the month of a restore. Staff may have closed and invoiced it after the
-    /// backup, so later sales need another invoice number.</summary>
-    public async Task<Due> CloseAtAsync(DateTimeOffset restoredAt, CancellationToken ct)
-    {
-        Timestamp at = ledger.State.Clock.ToLedger(new(restoredAt.ToUnixTimeMilliseconds()));
-        BillMonth month = BillMonth.Of(ledger.State, at < ledger.Now() ? at : ledger.Now());
-        await bills.CloseOutsideAsync(month.Plus(-1), ct);
-        await bills.CloseOutsideAsync(month, ct);
-        if (emsp.Bills.Read(rows => rows.Outside.FindClosed()) < month.Number)
-        {
-            // The backup has no partner, but staff may have added one later.
-            await emsp.Bills.WriteAsync(rows => rows.Outside.Close(month.Number, at), ct);
-        }
-
-        return Due.Done;
     }
 
     /// <exception cref="UserException">The month is not closed.</exception>

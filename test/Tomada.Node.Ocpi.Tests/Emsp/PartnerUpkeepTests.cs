@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
@@ -6,6 +7,7 @@ using Tomada.Node.Control.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Tests.Core;
+using Tomada.Node.Sessions;
 using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
@@ -59,7 +61,7 @@ public sealed class PartnerUpkeepTests : IAsyncDisposable
             && Own.Cpo.Store.Find(held)!.HasCause(HoldCode.MayBeInvoiced));
         Assert.Equal(HoldCode.MayBeInvoiced, Latest.MainCause);
         await Eventually.UntilAsync(
-            async () => (await Own.Control.OutsideAsync(Stop)).Months.Length > 0);
+            async () => (await ReadAsync()).Months.Length > 0);
         await _world.WaitForDebtAsync(Abc, 22);
         await Eventually.UntilAsync(() => Problems().Count > 0);
         Assert.Contains("CDRs for 0.33 BRL", Assert.Single(Problems()).Text);
@@ -72,7 +74,7 @@ public sealed class PartnerUpkeepTests : IAsyncDisposable
         // Staff find it on no invoice, so it belongs to the next month.
         await Own.Control.BillSessionAsync($"{ended.Id}", new(), Stop);
         await _world.WaitForDebtAsync(Abc, 44);
-        Assert.Equal(22, (await Own.Control.OutsideAsync(Stop)).Payments.Sum(x => x.Total.Amount));
+        Assert.Equal(22, (await ReadAsync()).Payments.Sum(x => x.Total.Amount));
         await Eventually.UntilAsync(() => CountCdrs(ended.Voucher!.Leg) > 0);
         Assert.Equal(0, CountCdrs(invoiced));
 
@@ -84,6 +86,63 @@ public sealed class PartnerUpkeepTests : IAsyncDisposable
             Own.Context.Database.Read(db => SessionTables.CdrsOf(db, leg)).Count;
 
         List<OcpiProblem> Problems() => Own.Context.Problems.List(hub.Name, LostSales.Problem);
+    }
+
+    [Fact]
+    [FullCheck]
+    public async Task Decisions_that_a_backup_had_not_booked_reach_no_later_invoice()
+    {
+        using TempDirectory folder = new();
+        await ChargeAsync(await StartAsync(companies: 2), 100, owed: 22);
+        CpoSession sold = Latest;
+        Digest held = await HoldAsync();
+
+        // Written past the workers, as if the backup had come before their next step.
+        await Own.Cpo.Store.SaveAsync(Bill(sold, 50), Bill(Latest, 140));
+        string backup = Path.Combine(folder.Path, "decided");
+        new BackupMaker(Own.DataDirectory, (_, _, _) => { }, TimeProvider.System).Run(backup, null);
+        await Own.StopAsync();
+        RestoreTests.Restore(Own, backup, null);
+        await Own.StartAsync();
+
+        await Eventually.UntilAsync(() => Own.Cpo.Store.ReadOpen().Count == 0);
+        Assert.Equal((CpoState.Held, HoldCode.MayBeInvoiced), (Latest.State, Latest.MainCause));
+        await Eventually.UntilAsync(async () => (await ReadAsync()).Months.Length > 0);
+        Assert.Equal(11, Assert.Single((await ReadAsync()).Payments).Total.Amount);
+        await _world.WaitForDebtAsync(Abc, 11);
+
+        await Own.Control.BillSessionAsync($"{held}", new(EnergyWh: 100), Stop);
+        await _world.WaitForDebtAsync(Abc, 33);
+
+        CpoSession Bill(CpoSession session, long energyWh) =>
+            Own.Cpo.Review.Preview(session, energyWh, null, null, null).Session;
+    }
+
+    [Fact]
+    [FullCheck]
+    public async Task A_node_that_starts_from_its_keys_alone_closes_the_month()
+    {
+        await _world.StartAsync(companies: 3);
+        Assert.Equal(0, FindClosed());
+        await Own.StopAsync();
+        foreach (FileSystemInfo each in new DirectoryInfo(Own.DataDirectory).GetFileSystemInfos())
+        {
+            if (each is DirectoryInfo { Name: not "keys" } folder)
+            {
+                folder.Delete(recursive: true);
+            }
+            else if (each is FileInfo { Name: not ("tomada.json" or "control.token") })
+            {
+                each.Delete();
+            }
+        }
+
+        int month = BillMonth.Of(_world.Network.B.State, _world.Network.B.Ledger.Now()).Number;
+        await Own.StartAsync();
+
+        await Eventually.UntilAsync(() => FindClosed() >= month);
+
+        int FindClosed() => Own.Emsp.Bills.Read(rows => rows.Outside.FindClosed());
     }
 
     [Fact]
@@ -182,6 +241,8 @@ public sealed class PartnerUpkeepTests : IAsyncDisposable
 
         Assert.Equal((until[..10], Timestamp.Parse(until)), ($"{due.Day:O}", due.Until));
     }
+
+    private Task<OutsideAnswer> ReadAsync() => _world.ReadAsync<OutsideAnswer>("outside");
 
     private async Task<ScriptedHub> StartAsync(int companies = 1)
     {

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -32,6 +33,37 @@ public class LateHolderTests
         string card, int minute, long energyWh, bool isCredited)
     {
         await using CpoWorld world = new();
+        (LegId leg, Timestamp from) = MissReservation(world);
+
+        // The first credit reaches no block.
+        int credits = 0;
+        world.Fail = body =>
+            body is CreditCdr && ++credits == 1 ? new Submission(default, null, "no quorum") : null;
+        CpoSession session =
+            await ChargeAsync(world, card, from.Plus(TimeSpan.FromMinutes(minute)), energyWh);
+
+        Assert.Equal(isCredited, FeeOf(world, leg).State == PenaltyState.Credited);
+        Assert.False(session.NeedsReview);
+    }
+
+    [Fact]
+    public async Task Staff_get_a_fee_whose_credit_is_rejected_and_the_session_is_billed()
+    {
+        await using CpoWorld world = new();
+        (LegId leg, Timestamp from) = MissReservation(world);
+        Submission rejected = new(default, Outcome.Refused(ReasonCode.ChangedTooOften, 1), null);
+        world.Fail = body => body is CreditCdr ? rejected : null;
+
+        CpoSession session = await ChargeAsync(world, CpoWorld.Card, from, 2_000);
+
+        Assert.Equal((CpoState.Billed, true), (session.State, session.NeedsReview));
+        Assert.Equal(
+            new HoldCause(HoldCode.FeeNotCredited, CpoWorld.Home, Id: $"{leg}"),
+            Assert.Single(session.Causes));
+    }
+
+    private static (LegId Leg, Timestamp From) MissReservation(CpoWorld world)
+    {
         EvseId reserved = EvseId.Parse("br-aaa/dc-2");
         world.Ledger.Offer(
             reserved, new(Digest.Of([8])), world.Ledger.Now().Plus(TimeSpan.FromDays(5)));
@@ -40,23 +72,22 @@ public class LateHolderTests
             world.Ledger.Reserve(CpoWorld.Home, reserved, new byte[32], cap: 2_000);
         world.Pass(TimeSpan.FromHours(27));
         world.Ledger.Submit(new CancelTrip(leg.Trip));
-        Assert.Equal(300, Fee().Penalty.Amount);
+        Assert.Equal(300, FeeOf(world, leg).Penalty.Amount);
+        return (leg, from);
+    }
 
-        // The first credit reaches no block.
-        int credits = 0;
-        world.Fail = body =>
-            body is CreditCdr && ++credits == 1 ? new Submission(default, null, "no quorum") : null;
-        Timestamp start = from.Plus(TimeSpan.FromMinutes(minute));
+    private static async Task<CpoSession> ChargeAsync(
+        CpoWorld world, string card, Timestamp start, long energyWh)
+    {
         ReportRequest report =
             world.Begin((await world.TapAsync(card, start)).Reply!.Authorization);
-        await world.FinishAsync(report with
+        return await world.FinishAsync(report with
         {
             StartedAt = start,
             Readings = [new(start.Plus(TimeSpan.FromMinutes(10)), energyWh)],
         });
-
-        Assert.Equal(isCredited, Fee().State == PenaltyState.Credited);
-
-        BrokenLeg Fee() => world.Ledger.State.Of(Tables.BrokenLegs)[leg];
     }
+
+    private static BrokenLeg FeeOf(CpoWorld world, LegId leg) =>
+        world.Ledger.State.Of(Tables.BrokenLegs)[leg];
 }

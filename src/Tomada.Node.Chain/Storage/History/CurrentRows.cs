@@ -45,6 +45,14 @@ internal static class CurrentRows
             },
             evse.ToString(), at.UnixMs).SingleOrDefault();
 
+    /// <summary>Finds when a company first published an EVSE. It is 0 if that block was skipped.
+    /// </summary>
+    public static Timestamp? FindFirst(SqliteConnection connection, CompanyId company) =>
+        connection.Select(
+            "SELECT ifnull(min(nullif(at_ms, 0)), 0) FROM currents "
+            + "WHERE evse > ?1 || '/' AND evse < ?1 || '0' GROUP BY evse ORDER BY 1 LIMIT 1",
+            Timestamp? (row) => new Timestamp(row.GetInt64(0)), company.Value).SingleOrDefault();
+
     /// <summary>
     /// An index lacks publications if it began in an earlier release, or has skipped blocks. It
     /// therefore also takes the kinds from the state, at first and whenever a period opens.

@@ -59,7 +59,7 @@ internal sealed class CpoService
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers,
-            new LateHolders(ledger, submitter));
+            new LateHolders(ledger, submitter, _book));
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
         Review = new SessionReview(ledger, _book, pricing, cards, checks, _billing);
         calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));
@@ -109,6 +109,12 @@ internal sealed class CpoService
     /// <summary>Sends the commands for a backend's EVSEs to it; null ends that.</summary>
     public void Attach(ICpoBackend? backend) => _stations.Backend = backend;
 
+    /// <summary>Lists the own sales that staff have decided, but whose booking has not begun.
+    /// </summary>
+    public List<CpoSession> ListUnbooked() => _book.ListOpen().FindAll(each =>
+        each.Request?.Home == _ledger.Self
+        || (each is { Decided: not null, IsEndSent: false } && each.IsOffLedger(_ledger.Self)));
+
     /// <summary>Adds the service's workers. A failure is a defect or a failed disk.</summary>
     /// <param name="tasks">Runs them.</param>
     /// <param name="restoredAt">When a restore last lost sessions; null if none did.</param>
@@ -119,6 +125,7 @@ internal sealed class CpoService
             tasks.Add(_lost.CreateWorker(at));
         }
 
+        HashSet<Digest> old = restoredAt is null ? [] : [.. ListUnbooked().Select(x => x.Id)];
         tasks.Add(Worker.Loop("CPO database", WriteAsync));
         tasks.Add(new Worker("CPO pruning", async _ => Due.In(
             await Task.Run(
@@ -128,10 +135,14 @@ internal sealed class CpoService
                 : CpoLimits.PruneInterval)));
         tasks.Add(
             new Worker("CPO holds", new HoldWorker(_ledger, Wall, _book, _billing).StepAsync));
-        tasks.Add(Worker.Reader("CPO sessions", _book.Opened, (id, _) =>
+        tasks.Add(Worker.Reader("CPO sessions", _book.Opened, async (id, _) =>
         {
+            if (old.Remove(id))
+            {
+                await _book.UpdateAsync(id, x => _billing.DoubtInvoice(x!, isDecisionOld: true));
+            }
+
             tasks.Add(new Worker($"CPO session {id.ToShortString()}", _createWorker(id).StepAsync));
-            return Task.CompletedTask;
         }));
     }
 

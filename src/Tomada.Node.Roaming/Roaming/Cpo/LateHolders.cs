@@ -9,7 +9,7 @@ namespace Tomada.Node.Roaming.Cpo;
 /// Credits the no-show fees that an ad hoc session disproves, if its station was offline and the
 /// leg's watch has ended without it.
 /// </summary>
-internal sealed class LateHolders(HandlerLedger ledger, LedgerSubmitter submitter)
+internal sealed class LateHolders(HandlerLedger ledger, LedgerSubmitter submitter, SessionBook book)
 {
     /// <returns>False if it must be tried again.</returns>
     public async Task<bool> CreditAsync(CpoSession session, CancellationToken ct)
@@ -38,10 +38,30 @@ internal sealed class LateHolders(HandlerLedger ledger, LedgerSubmitter submitte
             string key = $"credit {leg}";
             SubmitResult result =
                 await submitter.SubmitAsync(key, NoShowPolicy.CreateCredit(state, leg)!, ct);
-            isDone &= result.End is not ({ Outcome: null, HasFailed: false }
-                or { Outcome.Reason.Code: ReasonCode.PeriodStillNetted });
+            if (result.End is { Outcome: null, HasFailed: false }
+                or { Outcome.Reason.Code: ReasonCode.PeriodStillNetted })
+            {
+                isDone = false;
+            }
+            else if (result.End.Outcome?.IsApplied != true)
+            {
+                await NotifyAsync(session, leg);
+            }
         }
 
         return isDone;
+    }
+
+    private async Task NotifyAsync(CpoSession session, LegId leg)
+    {
+        // Another worker may have credited the fee meanwhile.
+        if (NoShowPolicy.CreateCredit(ledger.StateWith(leg), leg) is null)
+        {
+            return;
+        }
+
+        HoldCause cause = new(HoldCode.FeeNotCredited, session.Home, Id: $"{leg}");
+        await book.ApplyAsync(session.Id, now =>
+            now.Causes.Contains(cause) ? null : new CpoEvent.LateNews(now.Causes.Add(cause)));
     }
 }

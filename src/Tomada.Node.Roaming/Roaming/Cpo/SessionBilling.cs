@@ -31,9 +31,9 @@ internal sealed class SessionBilling(
     public Predicate<CpoSession>? MayBeInvoiced { get; init; }
 
     /// <summary>Returns the session with that doubt, or null if this changes nothing.</summary>
-    public CpoSession? DoubtInvoice(CpoSession session) =>
+    public CpoSession? DoubtInvoice(CpoSession session, bool isDecisionOld = false) =>
         MayBeInvoiced is not null
-        && session.Apply(new CpoEvent.InvoiceInDoubt()) is var next
+        && session.Apply(new CpoEvent.InvoiceInDoubt(isDecisionOld)) is var next
         && !ReferenceEquals(next, session) && MayBeInvoiced(session)
             ? next
             : null;

@@ -49,6 +49,18 @@ internal sealed class OutsideParties(HandlerLedger ledger, EmspStore store)
             : session is { HasPayer: false, Home: null, Backend: null }
                 && rows.Bills.Outside.IsUsed());
 
+    /// <summary>Books the corrections that a backup had not booked yet in the backup's month. The
+    /// lost node did so too, and a later invoice must not repeat them.</summary>
+    public Task BackdateAsync(List<CpoSession> decided, DateTimeOffset backupAt)
+    {
+        Timestamp at = ledger.State().Clock.ToLedger(new(backupAt.ToUnixTimeMilliseconds()));
+        List<LegId> sold = store.Read(rows => decided.Select(each => each.Voucher?.Leg)
+            .OfType<LegId>().Where(leg => rows.Bills.Outside.FindSale(leg) is not null).ToList());
+        return sold.Count == 0
+            ? Task.CompletedTask
+            : WriteAsync(rows => sold.ForEach(leg => rows.Bills.Mark(leg, at)));
+    }
+
     public OutsideParty? Find(string connection, CompanyId id) =>
         store.Read(rows => rows.Parties.Find(connection, id));
 

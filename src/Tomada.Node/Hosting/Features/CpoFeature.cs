@@ -35,7 +35,7 @@ internal sealed class CpoFeature(
         .AddRoutes<CpoSessionEndpoints>(CpoSessionEndpoints.Map)
         .AddRoutes<SessionHistoryEndpoints>(SessionHistoryEndpoints.Map);
 
-    public override Task<CpoService> StartAsync(CancellationToken cancellationToken)
+    public override async Task<CpoService> StartAsync(CancellationToken cancellationToken)
     {
         DateTimeOffset? restoredAt =
             store.Holds.Restore is { IsComplete: false } restore ? restore.At : null;
@@ -49,9 +49,14 @@ internal sealed class CpoFeature(
             UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync,
         };
         emsp.Plans.FindOwn = service.Store.FindByGrant;
+        if (restoredAt is not null)
+        {
+            await emsp.Outside.BackdateAsync(service.ListUnbooked(), store.Holds.Restore!.DataAt);
+        }
+
         service.AddWorkers(tasks, restoredAt);
         health.Add(settings.CheckGateway);
         health.Add(service.InReview.CheckHealth);
-        return Task.FromResult(service);
+        return service;
     }
 }

@@ -66,14 +66,7 @@ internal static class FinanceFeature
         Supervisor tasks = node.GetRequiredService<Supervisor>();
         tasks.Add(
             Worker.Every("partner debts", period, accounts.RefreshAsync, new(period, period)));
-        if (node.GetRequiredService<NodeStore>().Holds.Restore is { IsComplete: false } restore)
-        {
-            tasks.Add(new Worker("restored month", ct => accounts.CloseAtAsync(restore.At, ct))
-            {
-                Retry = new(period, period),
-            });
-        }
-
+        ActivatorUtilities.CreateInstance<LostMonth>(node).AddWorkers(tasks);
         node.GetRequiredService<HealthSources>().Add(accounts.CheckHealth);
         return accounts;
     }

@@ -146,6 +146,10 @@ export const t = texts({
     'O backend fez o estorno tarde demais para revogar o CDR {id}. Reembolse {company} '
     + 'diretamente.',
   ],
+  'cause.fee-not-credited': [
+    'The ledger rejected the credit of no-show fee {id}. Refund it to {company}.',
+    'A rede recusou o estorno da taxa de não comparecimento {id}. Reembolse {company}.',
+  ],
   'cause.late-report': [
     'The charging station reported {energyWh} after staff had closed the session.',
     'A estação informou {energyWh} depois que a equipe fechou a sessão.',

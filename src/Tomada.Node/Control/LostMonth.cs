@@ -1,0 +1,66 @@
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sessions;
+using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control;
+
+/// <summary>
+/// Closes the roaming partners' month in which the node lost data. Staff may have closed and
+/// invoiced it already, so later sales need another invoice number.
+/// </summary>
+internal sealed class LostMonth(
+    LedgerClient ledger, NodeStore store, EmspService emsp, DriverBills bills)
+{
+    private static readonly TimeSpan s_historyWait = TimeSpan.FromSeconds(5);
+    private static readonly Backoff s_retry = new(s_historyWait, HealthLimits.InvoicesPeriod);
+
+    public void AddWorkers(Supervisor tasks)
+    {
+        if (store.Holds.Restore is { IsComplete: false } restore)
+        {
+            long atMs = restore.At.ToUnixTimeMilliseconds();
+            tasks.Add(new Worker("restored month", ct => CloseAsync(atMs, ct)) { Retry = s_retry });
+        }
+
+        LedgerState state = ledger.State;
+        if (store.Holds.EmptyAtMs is { } ms && state.MayPrecede(state.Genesis.Draft.Time, ms))
+        {
+            tasks.Add(new Worker("lost month", ct => CloseIfSoldAsync(ms, ct)) { Retry = s_retry });
+        }
+    }
+
+    /// <summary>A new member also starts with an empty directory, but had no EVSE before.</summary>
+    private async Task<Due> CloseIfSoldAsync(long emptyAtMs, CancellationToken ct)
+    {
+        if (store.History.Read(db => CurrentRows.FindFirst(db, ledger.Self)) is not { } first)
+        {
+            return Due.In(s_historyWait);
+        }
+
+        return ledger.State.MayPrecede(first, emptyAtMs)
+            ? await CloseAsync(emptyAtMs, ct)
+            : Due.Done;
+    }
+
+    private async Task<Due> CloseAsync(long wallMs, CancellationToken ct)
+    {
+        Timestamp at = ledger.State.Clock.ToLedger(new(wallMs));
+        BillMonth month = BillMonth.Of(ledger.State, at < ledger.Now() ? at : ledger.Now());
+        await bills.CloseOutsideAsync(month.Plus(-1), ct);
+        await bills.CloseOutsideAsync(month, ct);
+        if (emsp.Bills.Read(rows => rows.Outside.FindClosed()) < month.Number)
+        {
+            // This data has no partner, but the lost data may have had one.
+            await emsp.Bills.WriteAsync(rows => rows.Outside.Close(month.Number, at), ct);
+        }
+
+        return Due.Done;
+    }
+}
