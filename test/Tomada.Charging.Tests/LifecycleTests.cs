@@ -77,6 +77,22 @@ public class LifecycleTests
     }
 
     [Fact]
+    public void An_uncredited_fee_outlasts_a_delay_and_holds_no_bill()
+    {
+        HoldCause fee = new(HoldCode.FeeNotCredited, Emsp, Id: "leg");
+        CpoSession delayed = _site.Charge(10_000).Apply(End).Apply(new Delayed());
+        CpoSession held = _site.Charge(10_000)
+            .Apply(End with { Checks = s_passing with { LacksArchive = () => true } });
+
+        CpoSession done = AddFee(delayed).Apply(new Delayed()).Apply(new NothingToBill());
+
+        Assert.Equal(fee, Assert.Single(done.Causes));
+        Assert.Equal(CpoState.Reporting, AddFee(held).Apply(Facts).Apply(End).State);
+
+        CpoSession AddFee(CpoSession to) => to.Apply(new LateNews(to.Causes.Add(fee)));
+    }
+
+    [Fact]
     public void A_hold_stays_if_staff_may_have_decided_about_its_charge()
     {
         CpoSession held = _site.Charge(10_000)

@@ -83,8 +83,8 @@ public static class SessionLifecycle
         FactsChanged facts => Reevaluate(session, cause => Recheck(session, cause, facts)),
         DeadlineNears due => BillCertainPart(session, due),
         Delayed when session.AwaitsCdr =>
-            Notify(session, [new(HoldCode.AwaitsCdr, At: session.HeardAt)]),
-        Delayed => Notify(session, [new(HoldCode.ReportDelayed, session.Home)]),
+            Delay(session, new(HoldCode.AwaitsCdr, At: session.HeardAt)),
+        Delayed => Delay(session, new(HoldCode.ReportDelayed, session.Home)),
         EmspDeferred(var why) => session with { EmspWait = why },
         WaitEnded => session with { EmspWait = null },
         Blocked(var cause) => Hold(session, [cause]),
@@ -149,12 +149,22 @@ public static class SessionLifecycle
     private static CpoSession Enter(CpoSession session, CpoState state) =>
         session with { State = state, Hold = null, EmspWait = null };
 
-    private static bool IsDelayed(CpoSession session) =>
-        session.HasCause(HoldCode.AwaitsCdr) || session.HasCause(HoldCode.ReportDelayed);
+    private static bool IsDelayed(CpoSession session) => session.Causes.Any(IsDelay);
+
+    private static bool IsDelay(HoldCause cause) =>
+        cause.Code is HoldCode.AwaitsCdr or HoldCode.ReportDelayed;
+
+    private static ImmutableArray<HoldCause> ListNews(CpoSession session) =>
+        session.Hold?.Causes.RemoveAll(IsDelay) ?? [];
+
+    private static CpoSession Delay(CpoSession session, HoldCause cause) =>
+        Notify(session, [cause, .. ListNews(session)]);
 
     /// <summary>Ends a submission. News that arrived during it stays.</summary>
     private static CpoSession Finish(CpoSession session, CpoState state) =>
-        Enter(session, state) with { Hold = IsDelayed(session) ? null : session.Hold };
+        ListNews(session) is { IsEmpty: false } news
+            ? Notify(Enter(session, state), news)
+            : Enter(session, state);
 
     private static CpoSession Notify(CpoSession session, ImmutableArray<HoldCause> causes) =>
         session with { Hold = new(causes) };
@@ -243,7 +253,11 @@ public static class SessionLifecycle
     private static CpoSession Reevaluate(CpoSession session, Func<HoldCause, HoldCause?> recheck)
     {
         ImmutableArray<HoldCause> left = [.. session.Causes.Select(recheck).OfType<HoldCause>()];
-        return left.IsEmpty ? Reopen(session) : Hold(session, left);
+
+        // A fee is no doubt about this bill, and a reopened session tries its credit again.
+        return left.All(each => each.Code == HoldCode.FeeNotCredited)
+            ? Reopen(session)
+            : Hold(session, left);
     }
 
     private static CpoSession RecheckOverlap(

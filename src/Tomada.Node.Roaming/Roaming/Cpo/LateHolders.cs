@@ -60,8 +60,12 @@ internal sealed class LateHolders(HandlerLedger ledger, LedgerSubmitter submitte
             return;
         }
 
+        // Room is left for the causes that concern the session's own bill.
         HoldCause cause = new(HoldCode.FeeNotCredited, session.Home, Id: $"{leg}");
         await book.ApplyAsync(session.Id, now =>
-            now.Causes.Contains(cause) ? null : new CpoEvent.LateNews(now.Causes.Add(cause)));
+            (now.Hold?.Causes ?? []) is { Length: < SessionHold.CausesMax / 2 } known
+            && !known.Contains(cause)
+                ? new CpoEvent.LateNews(known.Add(cause))
+                : null);
     }
 }

@@ -44,10 +44,15 @@ internal sealed class OutsideParties(HandlerLedger ledger, EmspStore store)
     /// Staff may have billed a session without a payer to a partner's card.</summary>
     public bool MayBeInvoiced(CpoSession session, DateTimeOffset restoredAt) =>
         ledger.State().MayPrecede(session.Start, restoredAt.ToUnixTimeMilliseconds())
-        && store.Read(rows => session.Voucher?.Leg is { } leg
-            ? rows.Find(leg)?.Backend?.Payer is not null && rows.Bills.Outside.FindSale(leg) is null
-            : session is { HasPayer: false, Home: null, Backend: null }
-                && rows.Bills.Outside.IsUsed());
+        && store.Read(rows => session switch
+        {
+            { Request: { } asked } when asked.Authorization != session.Grant?.Id =>
+                asked.Home == ledger.Self && rows.Bills.Outside.IsUsed(),
+            { Voucher.Leg: var leg } => rows.Find(leg)?.Backend?.Payer is not null
+                && rows.Bills.Outside.FindSale(leg) is null,
+            _ => session is { HasPayer: false, Home: null, Backend: null }
+                && rows.Bills.Outside.IsUsed(),
+        });
 
     /// <summary>Books the corrections that a backup had not booked yet in the backup's month. The
     /// lost node did so too, and a later invoice must not repeat them.</summary>
