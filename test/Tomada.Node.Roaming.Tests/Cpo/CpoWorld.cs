@@ -10,6 +10,7 @@ using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Tests.Cpo;
@@ -123,6 +124,8 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         return await UntilAsync(report, session => !session.IsOpen);
     }
 
+    public void Receive(BatchContent batch) => _database.History.Fill(batch);
+
     /// <summary>Waits for a stored session. The clock moves only to end a wait for a retry.
     /// </summary>
     /// <param name="report">A report of the session.</param>
@@ -195,12 +198,29 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         return Task.FromResult(CommandResult);
     }
 
+    private Task<Submission> SubmitAsync(Body body, CancellationToken ct)
+    {
+        if (Fail(body) is { } end)
+        {
+            return Task.FromResult(end);
+        }
+
+        ArchiveReader archive = new(_database.History);
+        foreach (ArchivePlace place in
+            Archive.NamedBy(body) is { } id ? Archive.Find(Ledger.State, id) : [])
+        {
+            Ledger.Submit(archive.ReadBatch(place.Batch)!.Prove(place.Position));
+        }
+
+        return Ledger.Desk.Submit(body, ct);
+    }
+
     private void Start()
     {
         HandlerLedger ledger = Ledger.Desk with
         {
-            Submit = (body, ct) =>
-                Fail(body) is { } end ? Task.FromResult(end) : Ledger.Desk.Submit(body, ct),
+            Archive = new ArchiveReader(_database.History),
+            Submit = SubmitAsync,
         };
         _stop = new CancellationTokenSource();
         Cpo = new CpoService(

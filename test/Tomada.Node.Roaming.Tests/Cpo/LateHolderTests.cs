@@ -47,6 +47,25 @@ public class LateHolderTests
     }
 
     [Fact]
+    public async Task An_archived_fee_is_credited_too()
+    {
+        await using CpoWorld world = new(rules: Rules.Default with { ArchiveThreshold = 0 });
+        (LegId leg, Timestamp from) = MissReservation(world);
+        await Eventually.UntilAsync(() =>
+        {
+            world.Pass(TimeSpan.FromHours(2));
+            world.Ledger.Submit(new CancelTrip(leg.Trip));
+            return !world.Ledger.State.Trips.ContainsKey(leg.Trip);
+        });
+        world.Receive(
+            world.Ledger.Blocks.Select(each => each.Retired.Batch).OfType<BatchContent>().Single());
+
+        await ChargeAsync(world, CpoWorld.Card, from, 2_000);
+
+        Assert.Equal(PenaltyState.Credited, FeeOf(world, leg).State);
+    }
+
+    [Fact]
     public async Task Staff_get_a_fee_whose_credit_is_rejected_and_the_session_is_billed()
     {
         await using CpoWorld world = new();
