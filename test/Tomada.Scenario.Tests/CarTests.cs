@@ -182,6 +182,9 @@ public sealed class CarTests : IAsyncLifetime
             Assert.False(line["truncated"]!.GetValue<bool>());
             string[] events = [.. line["events"]!.AsArray().Select(Name)];
             Assert.True(InOrder(events, WayAt(company)), string.Join('\n', events));
+
+            // The ledger's entry can follow both the station's start and its end.
+            Assert.Contains("session", events);
             Assert.Equal(
                 company == A, events.Any(each => each.StartsWith("request/", Ordinal)));
             string own = trip + "-" + (Array.IndexOf([.. _network.All], company) + 1) + "-1";
@@ -205,7 +208,7 @@ public sealed class CarTests : IAsyncLifetime
     private string[] WayAt(Company company) =>
     [
         .. company == A ? (string[])["request/reserve", "node/reservation/"] : [],
-        "reservation", "answer", "evse/", "session/", "session", "session/", "cdr", "acceptance",
+        "reservation", "answer", "evse/", "session/", "session/", "cdr", "acceptance",
     ];
 
     /// <summary>Whether each of the beginnings is there after the one before.</summary>
