@@ -39,6 +39,30 @@ public class AdHocSessionTests
     }
 
     [Fact]
+    public async Task An_unknown_EVSE_stops_no_car_while_the_boot_request_is_under_way()
+    {
+        await using AdHocWorld world = await AdHocWorld.StartAsync(takesBoot: false);
+        MemoryPlug plug = world.Plug(s_transaction, Card);
+
+        await RejectAsync<AuthorizeRequest>(RequestOp.Authorize);
+        await AcceptAsync(world);
+        await RejectAsync<StartRequest>(RequestOp.Start);
+        await FreeAsync(world);
+
+        Assert.False((await plug.HearAsync(CableKind.Started)).IsUndecided);
+
+        async Task RejectAsync<T>(RequestOp op)
+            where T : class, IDeviceBody<T>
+        {
+            for (int i = 0; i <= ClientLimits.UnknownRetriesMax; i++)
+            {
+                MessageId id = (await world.RequestAsync<T>(op)).Id;
+                world.Answer(op, Reply.Refused(id, ReplyCode.NotFound, "unknown EVSE"));
+            }
+        }
+    }
+
+    [Fact]
     public async Task A_session_continues_after_a_restart_and_is_not_started_again()
     {
         await using AdHocWorld world = await AdHocWorld.StartAsync();

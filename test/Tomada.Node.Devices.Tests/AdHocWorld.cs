@@ -31,12 +31,14 @@ internal sealed class AdHocWorld(BrokerWorld broker, TimeProvider wall)
 
     /// <param name="wall">The station's clock. By default, its short time limits are extended.
     /// </param>
-    public static async Task<AdHocWorld> StartAsync(TimeProvider? wall = null)
+    /// <param name="takesBoot">Whether the node responds to the boot request.</param>
+    public static async Task<AdHocWorld> StartAsync(
+        TimeProvider? wall = null, bool takesBoot = true)
     {
         BrokerWorld broker = await BrokerWorld.StartAsync(
             node: () => BrokerWorld.Node with { Now = Now, Factor = 1 });
         AdHocWorld world = new(broker, wall ?? new PatientClock());
-        await world.RunAsync(goesOn: false);
+        await world.RunAsync(goesOn: false, takesBoot);
         return world;
     }
 
@@ -135,7 +137,7 @@ internal sealed class AdHocWorld(BrokerWorld broker, TimeProvider wall)
         await broker.DisposeAsync();
     }
 
-    private async Task RunAsync(bool goesOn)
+    private async Task RunAsync(bool goesOn, bool takesBoot = true)
     {
         Directory.CreateDirectory(Folder);
         (_plugs, _stop) = (new MemoryPlugs(goesOn), new CancellationTokenSource());
@@ -156,7 +158,10 @@ internal sealed class AdHocWorld(BrokerWorld broker, TimeProvider wall)
         // A request can overtake the boot request. Those from before the restart are void.
         _early.RemoveAll(each => each.Envelope.Bs != boot.Envelope.Bs);
         Assert.True(boot.Envelope.TryRead(out BootRequest? body, out _) && body.AdHoc == true);
-        Answer(RequestOp.Boot, Reply.Done(boot.Envelope.Id));
+        if (takesBoot)
+        {
+            Answer(RequestOp.Boot, Reply.Done(boot.Envelope.Id));
+        }
     }
 
     private async Task StopAsync()

@@ -47,6 +47,13 @@ public sealed class DeviceLink : IAsyncDisposable
 
     public bool IsConnected => _client.IsConnected && !IsCut;
 
+    /// <summary>Whether the node has taken the station's latest boot request.</summary>
+    internal bool HasBooted
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
     /// <summary>Ends when this connection is lost.</summary>
     internal Task Lost => _lost.Task;
 

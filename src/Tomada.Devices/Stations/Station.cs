@@ -224,6 +224,7 @@ public sealed class Station : IAsyncDisposable
 
     private async Task SayStatesAsync(CancellationToken ct)
     {
+        _link.HasBooted = false;
         foreach (StationSocket socket in _sockets.Values)
         {
             await socket.SayStateAsync(ct).ConfigureAwait(false);
@@ -246,6 +247,7 @@ public sealed class Station : IAsyncDisposable
                 _options.Link.Model, _options.Link.Firmware, [.. _sockets.Keys], AdHoc: true,
                 InPlaceOf: true);
             await _link.RequestAsync(RequestOp.Boot, boot, ct).ConfigureAwait(false);
+            _link.HasBooted = _bootDue.CurrentCount == 0;
         }
     }
 

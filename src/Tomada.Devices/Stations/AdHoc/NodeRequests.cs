@@ -93,12 +93,12 @@ internal sealed class NodeRequests(DeviceLink link, string? reader = null)
         Reply? reply = null;
         try
         {
-            reply = await link.RequestAsync(op, body, limited.Token).ConfigureAwait(false);
+            reply = await RequestAsync(op, body, limited.Token).ConfigureAwait(false);
             for (int i = 0; i < ClientLimits.UnknownRetriesMax && mayPass(reply.Code); i++)
             {
                 await Task.Delay(ClientLimits.UnknownRetry, Clock.Wall, limited.Token)
                     .ConfigureAwait(false);
-                reply = await link.RequestAsync(op, body, limited.Token).ConfigureAwait(false);
+                reply = await RequestAsync(op, body, limited.Token).ConfigureAwait(false);
             }
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
@@ -107,5 +107,23 @@ internal sealed class NodeRequests(DeviceLink link, string? reader = null)
         }
 
         return reply;
+    }
+
+    /// <summary>An unknown EVSE is no decision until the node has taken the boot request, however
+    /// long that takes.</summary>
+    private async Task<Reply> RequestAsync<T>(RequestOp op, T body, CancellationToken ct)
+        where T : class, IDeviceBody<T>
+    {
+        while (true)
+        {
+            bool hadBooted = link.HasBooted;
+            Reply reply = await link.RequestAsync(op, body, ct).ConfigureAwait(false);
+            if (!IsBeforeBoot(reply.Code) || (hadBooted && link.HasBooted))
+            {
+                return reply;
+            }
+
+            await Task.Delay(ClientLimits.UnknownRetry, Clock.Wall, ct).ConfigureAwait(false);
+        }
     }
 }
