@@ -80,6 +80,16 @@ export const data = [
     note: 'From https://github.com/datasets/currency-codes',
   },
   {
+    name: 'Open EV Data (https://github.com/KilowattApp/open-ev-data)',
+    license: 'MIT-with-attribution',
+    note: 'Battery sizes and charging powers of some car models.',
+  },
+  {
+    name: 'OpenEV Data dataset',
+    license: 'CDLA-Permissive-2.0',
+    note: 'The weight of one car model, from https://github.com/open-ev-data/open-ev-data-dataset',
+  },
+  {
     name: 'Open Charge Map reference data',
     license: 'MIT',
     copyright: 'Copyright (c) 2011-2021 openchargemap.org',

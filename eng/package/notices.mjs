@@ -11,10 +11,10 @@ const licenses = join(import.meta.dirname, 'licenses');
 
 // The licenses whose terms these notices meet. Read a license before you add it.
 const withoutText = ['public domain', 'CC-BY-4.0'];
-const withoutCopyright = [...withoutText, 'Apache-2.0'];
+const withoutCopyright = [...withoutText, 'Apache-2.0', 'CDLA-Permissive-2.0'];
 const accepted = [
-  ...withoutCopyright, '0BSD', 'BSD-2-Clause', 'BSD-3-Clause', 'ISC', 'MIT', 'OFL-1.1',
-  'PostgreSQL', 'Unicode-3.0',
+  ...withoutCopyright, '0BSD', 'BSD-2-Clause', 'BSD-3-Clause', 'ISC', 'MIT',
+  'MIT-with-attribution', 'OFL-1.1', 'PostgreSQL', 'Unicode-3.0',
 ];
 
 // Compilers put their own helpers into the web apps, but only these of their dependencies.

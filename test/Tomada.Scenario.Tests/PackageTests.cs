@@ -217,7 +217,7 @@ public sealed partial class PackageTests(OutsideNetwork network)
         [
             "The Tomada authors", "\nMQTTnet ", "Frank Denis", "It contains SQLite", "\nleaflet ",
             "\nmqtt-packet ", "The Inter Project Authors", "\nNoto Sans ", "\nGeoNames",
-            "SIL OPEN FONT LICENSE", "TERMS AND CONDITIONS FOR USE",
+            "SIL OPEN FONT LICENSE", "TERMS AND CONDITIONS FOR USE", "\nOpen EV Data (",
         ];
         Assert.All(shipped, each => Assert.Contains(each, text, StringComparison.Ordinal));
         Assert.DoesNotMatch(@"\n(Grpc\.Tools|lightningcss|eslint) \d", text);
