@@ -24,7 +24,12 @@ public static class SessionLifecycle
     /// </summary>
     public static CpoSession Apply(this CpoSession session, CpoEvent happened)
     {
-        CpoSession next = Accepts(session, happened) ? Next(session, happened) : session;
+        if (!Accepts(session, happened))
+        {
+            return session;
+        }
+
+        CpoSession next = KeepFees(session, Next(session, happened), happened);
         return next == session ? session : next;
     }
 
@@ -61,6 +66,7 @@ public static class SessionLifecycle
         InvoiceInDoubt => IsUndecidedSale(session) && !session.HasCause(HoldCode.MayBeInvoiced),
         BackendVoided or BackendCorrected => session.State != CpoState.Reserved,
         LateNews => session.State != CpoState.Charging,
+        CreditRejected(var fee) => session.State != CpoState.Charging && IsNewFee(session, fee),
         StaffBilled or StaffWroteOff => session.AllowsDecision,
         StaffDismissed { LiveCdr: null } when session.State == CpoState.Held => false,
         StaffDismissed => session.State != CpoState.Charging && !IsDelayed(session),
@@ -105,6 +111,7 @@ public static class SessionLifecycle
         BackendCorrected(var attempt) =>
             Correct(session with { Decided = null, CertainCost = null }, attempt),
         LateNews(var causes) => Notify(WithoutRequest(session), causes),
+        CreditRejected(var fee) => AddCauses(session, [FeeCause(session, fee)]),
         StaffBilled(var isOffLedger) => Decide(session, Payable(isOffLedger)),
         StaffWroteOff(var isLive) => Decide(session, Voided(isLive)),
         StaffDismissed({ } cdr) when session.State == CpoState.Held => KeepCdr(session, cdr),
@@ -116,6 +123,38 @@ public static class SessionLifecycle
             [new(HoldCode.NotAccepted, session.Request!.Home, Detail: why)]),
         _ => throw new UnreachableException(happened.GetType().Name),
     };
+
+    private static bool IsFee(HoldCause cause) => cause.Code == HoldCode.FeeNotCredited;
+
+    private static HoldCause FeeCause(CpoSession session, LegId fee) =>
+        new(HoldCode.FeeNotCredited, session.Home, Id: $"{fee}");
+
+    private static bool IsNewFee(CpoSession session, LegId fee) =>
+        !session.Causes.Contains(FeeCause(session, fee))
+        && session.Causes.Count(IsFee) < SessionHold.FeesMax;
+
+    /// <summary>Other causes replace each other, but a fee stays until staff have seen it.
+    /// </summary>
+    private static CpoSession KeepFees(CpoSession before, CpoSession after, CpoEvent happened)
+    {
+        if (happened is StaffBilled or StaffWroteOff or StaffDismissed)
+        {
+            return after;
+        }
+
+        // A reopened session tries its credits again.
+        if (after.State == CpoState.Charging)
+        {
+            return after;
+        }
+
+        return before.HasCause(HoldCode.FeeNotCredited)
+            ? AddCauses(after, before.Causes.Where(IsFee))
+            : after;
+    }
+
+    private static CpoSession AddCauses(CpoSession session, IEnumerable<HoldCause> causes) =>
+        Notify(session, [.. (session.Hold?.Causes ?? []).Union(causes)]);
 
     /// <summary>Returns whether staff may have billed or waived the session's charge.</summary>
     private static bool MayBeDecided(CpoSession session, FactsChanged facts)
@@ -254,10 +293,8 @@ public static class SessionLifecycle
     {
         ImmutableArray<HoldCause> left = [.. session.Causes.Select(recheck).OfType<HoldCause>()];
 
-        // A fee is no doubt about this bill, and a reopened session tries its credit again.
-        return left.All(each => each.Code == HoldCode.FeeNotCredited)
-            ? Reopen(session)
-            : Hold(session, left);
+        // A fee is no doubt about this bill.
+        return left.All(IsFee) ? Reopen(session) : Hold(session, left);
     }
 
     private static CpoSession RecheckOverlap(

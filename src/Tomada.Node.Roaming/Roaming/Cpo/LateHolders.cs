@@ -55,17 +55,9 @@ internal sealed class LateHolders(HandlerLedger ledger, LedgerSubmitter submitte
     private async Task NotifyAsync(CpoSession session, LegId leg)
     {
         // Another worker may have credited the fee meanwhile.
-        if (NoShowPolicy.CreateCredit(ledger.StateWith(leg), leg) is null)
+        if (NoShowPolicy.CreateCredit(ledger.StateWith(leg), leg) is not null)
         {
-            return;
+            await book.ApplyAsync(session.Id, _ => new CpoEvent.CreditRejected(leg));
         }
-
-        // Room is left for the causes that concern the session's own bill.
-        HoldCause cause = new(HoldCode.FeeNotCredited, session.Home, Id: $"{leg}");
-        await book.ApplyAsync(session.Id, now =>
-            (now.Hold?.Causes ?? []) is { Length: < SessionHold.CausesMax / 2 } known
-            && !known.Contains(cause)
-                ? new CpoEvent.LateNews(known.Add(cause))
-                : null);
     }
 }
