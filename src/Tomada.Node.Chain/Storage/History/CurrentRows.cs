@@ -19,17 +19,19 @@ internal static class CurrentRows
     /// <summary>Adds the EVSEs that a block published.</summary>
     public static void Write(SqliteConnection connection, BlockView block)
     {
+        PutEvse[] published =
+        [
+            .. block.Entries.Where(each => each.Outcome?.IsApplied == true)
+                .Select(each => each.Transaction?.Content.Body).OfType<PutEvse>(),
+        ];
         if (block.After is { } state)
         {
-            Complete(connection, state);
+            Complete(connection, state, published);
         }
 
-        foreach (EntryView entry in block.Entries)
+        foreach (PutEvse each in published)
         {
-            if (entry is { Transaction.Content.Body: PutEvse put, Outcome.IsApplied: true })
-            {
-                Write(connection, put, block.Seal.Time.UnixMs);
-            }
+            Write(connection, each, block.Seal.Time.UnixMs);
         }
     }
 
@@ -49,18 +51,25 @@ internal static class CurrentRows
     /// </summary>
     public static Timestamp? FindFirst(SqliteConnection connection, CompanyId company) =>
         connection.Select(
-            "SELECT ifnull(min(nullif(at_ms, 0)), 0) FROM currents "
-            + "WHERE evse > ?1 || '/' AND evse < ?1 || '0' GROUP BY evse ORDER BY 1 LIMIT 1",
+            "SELECT at_ms FROM currents WHERE evse > ?1 || '/' AND evse < ?1 || '0' "
+            + "ORDER BY at_ms LIMIT 1",
             Timestamp? (row) => new Timestamp(row.GetInt64(0)), company.Value).SingleOrDefault();
 
     /// <summary>
     /// An index lacks publications if it began in an earlier release, or has skipped blocks. It
     /// therefore also takes the kinds from the state, at first and whenever a period opens.
     /// </summary>
-    private static void Complete(SqliteConnection connection, LedgerState state)
+    private static void Complete(
+        SqliteConnection connection, LedgerState state, PutEvse[] published)
     {
         bool isEmpty = connection.Number("SELECT EXISTS (SELECT 1 FROM currents)") == 0;
         if (!isEmpty && state.Periods[state.OpenPeriodNumber].From != state.Time)
+        {
+            return;
+        }
+
+        // The index has missed nothing before a network's first EVSEs.
+        if (isEmpty && !state.Evses.Keys.Except(published.Select(each => each.Evse)).Any())
         {
             return;
         }
