@@ -1,6 +1,6 @@
 import { get } from 'svelte/store';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { inputMs, localInput, moment, period } from './zones';
+import { datedMoment, inputMs, localInput, moment, period } from './zones';
 
 beforeAll(() => {
   vi.spyOn(Date.prototype, 'getTimezoneOffset').mockReturnValue(180);
@@ -18,6 +18,14 @@ test.each([
   [undefined, '11 Jan, 00:30'],
 ])('a phone in Bahia shows a time in %s as %s', (zone, text) => {
   expect(get(moment)('2027-01-11T03:30:00Z', zone)).toBe(text);
+});
+
+test.each([
+  ['America/Cuiaba', '31 Dec 2026, 23:30 UTC−4'],
+  ['America/Recife', '01 Jan 2027, 00:30 UTC−3'],
+  [undefined, '01 Jan 2027, 00:30 UTC−3'],
+])('a receipt from %s names its zone: %s', (zone, text) => {
+  expect(get(datedMoment)('2027-01-01T03:30:00Z', zone)).toBe(text);
 });
 
 test('a window names its zone once, or twice if the clocks change', () => {

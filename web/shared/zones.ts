@@ -47,7 +47,7 @@ export function inputMs(value: string, zone?: string): number {
   return wall - offsetAt(wall - offsetAt(wall, zone) * minuteMs, zone) * minuteMs;
 }
 
-const part = derived(language, ($language) => (at: string, form: 'date' | 'hour', zone?: string) =>
+const part = derived(language, ($language) => (at: string, form: 'day' | 'date' | 'hour', zone?: string) =>
   time(shifted(Date.parse(at), zone), form, $language, 'UTC'));
 
 /** "08:10", with the zone by the rule of `zoneSuffix`. */
@@ -58,7 +58,11 @@ export const hour = derived(part, ($part) => (at: string, zone?: string, always 
 export const moment = derived([part, hour], ([$part, $hour]) =>
   (at: string, zone?: string, always = false) => `${$part(at, 'date', zone)}, ${$hour(at, zone, always)}`);
 
-/** "27 Dec, 08:10–09:00", likewise. If the clocks change in between, each end names its zone. */
+/** "27 Dec 2026, 08:10 UTC−3". It always names the zone, because it may be printed. */
+export const datedMoment = derived([part, hour], ([$part, $hour]) =>
+  (at: string, zone?: string) => `${$part(at, 'day', zone)}, ${$hour(at, zone, true)}`);
+
+/** "27 Dec, 08:10–09:00", like `hour`. If the clocks change in between, each end names its zone. */
 export const period = derived([part, hour, moment], ([$part, $hour, $moment]) =>
   ({ from, until }: { from: string; until: string }, zone?: string) => {
     const day = $part(from, 'date', zone);

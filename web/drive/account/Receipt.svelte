@@ -1,14 +1,16 @@
 <script lang="ts">
   import Printer from '@lucide/svelte/icons/printer';
   import { exactEnergy, money, short, visible } from '../../shared/format';
-  import { language, when } from '../../shared/reader';
+  import { language } from '../../shared/reader';
   import { resource } from '../../shared/resource.svelte';
   import { link } from '../../shared/router';
   import Badge from '../../shared/ui/Badge.svelte';
   import Copy from '../../shared/ui/Copy.svelte';
   import Loaded from '../../shared/ui/Loaded.svelte';
   import PageHeader from '../../shared/ui/PageHeader.svelte';
+  import { datedMoment } from '../../shared/zones';
   import { network } from '../network.svelte';
+  import { zoneOf } from '../trips/places';
   import { call } from './api';
   import Breakdown from './Breakdown.svelte';
   import { company } from './company.svelte';
@@ -20,7 +22,6 @@
   const found = resource(
     (signal) => call('GET receipt', { query: { id }, signal }), 5_000);
   const names = $derived({ company: visible(company.name) });
-  const time = (at: string) => `${$when(at, 'day')}, ${$when(at, 'hour')}`;
 </script>
 
 <PageHeader title={$t('receipt')} back={{ href: '#/receipts', label: $t('title') }} />
@@ -28,6 +29,7 @@
 <Loaded from={found}>
   {#snippet children(receipt)}
     {@const { place, state, cdr, cost, retail, isFee } = receipt}
+    {@const zone = zoneOf(place)}
     <article class="card stack">
       <div class="head">
         <Badge text={$t(state)} tone={state === 'BILLED' ? 'good' : 'wait'} />
@@ -38,8 +40,8 @@
       {#if state !== 'BILLED'}<p class="note">{$t(cost ? `how.${state}` : 'how.checking', names)}</p>{/if}
       <dl class="facts">
         {#if !isFee}<dt>{$t('energy')}</dt><dd>{exactEnergy(receipt.energyWh, $language)}</dd>{/if}
-        <dt>{$t('start')}</dt><dd>{time(receipt.from)}</dd>
-        {#if state !== 'CHARGING' && !isFee}<dt>{$t('end')}</dt><dd>{time(receipt.until)}</dd>{/if}
+        <dt>{$t('start')}</dt><dd>{$datedMoment(receipt.from, zone)}</dd>
+        {#if state !== 'CHARGING' && !isFee}<dt>{$t('end')}</dt><dd>{$datedMoment(receipt.until, zone)}</dd>{/if}
         <dt>{$t('operator')}</dt><dd>{visible(place.operator)}</dd>
         {#if place.label}<dt>{$t('charger')}</dt><dd>{visible(place.label)}</dd>{/if}
         <dt>{$t('type')}</dt><dd>{$t(isFee ? 'fee' : receipt.isReserved ? 'reserved' : 'adHoc')}</dd>
