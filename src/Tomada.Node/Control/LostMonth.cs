@@ -39,14 +39,20 @@ internal sealed class LostMonth(
     /// <summary>A new member also starts with an empty directory, but had no EVSE before.</summary>
     private async Task<Due> CloseIfSoldAsync(long emptyAtMs, CancellationToken ct)
     {
+        // A block that the history has yet to read may hold an earlier EVSE.
+        bool isWhole = store.History
+            .Hole(HistoryPart.Entries, store.History.Newest, store.Chain.KeptHeight) is null;
         if (store.History.Read(db => CurrentRows.FindFirst(db, ledger.Self)) is not { } first)
         {
             return Due.In(s_historyWait);
         }
 
-        return ledger.State.MayPrecede(first, emptyAtMs)
-            ? await CloseAsync(emptyAtMs, ct)
-            : Due.Done;
+        if (ledger.State.MayPrecede(first, emptyAtMs))
+        {
+            return await CloseAsync(emptyAtMs, ct);
+        }
+
+        return isWhole ? Due.Done : Due.In(s_historyWait);
     }
 
     private async Task<Due> CloseAsync(long wallMs, CancellationToken ct)
