@@ -338,6 +338,26 @@ public sealed class CdrTests
         Assert.Single(node.Context.Problems.List(kind: SessionFollower.UnmatchedProblem));
     }
 
+    [Fact]
+    public async Task Staff_get_the_CDR_whose_charge_was_lowered_outside_the_ledger()
+    {
+        await using EmspNode node = await StartAsync();
+        SignedVoucher voucher = await AuthorizeAsync(node, TimeSpan.FromMinutes(9));
+        SessionId id = await node.ReportAsync(voucher, 5_003);
+        string cdr = (string)(await node.PullAsync("cdrs")).Single()["id"]!;
+        ChargeCredit terms = new(id, 1, 2, new(1_101, Currency.Brl), new(500, Currency.Brl), []);
+        ChargeCredit ofOther = terms with { Charge = new LegId(default, 1) };
+
+        await AdjustedCdrs.ListAsync(node.Context, new(Operator, Home, default, terms));
+        await AdjustedCdrs.ListAsync(node.Context, new(Operator, Home, default, ofOther));
+
+        OcpiProblem problem = Assert.Single(
+            node.Context.Problems.List(node.Partner.Name, SessionSender.CreditProblem));
+        Assert.True(problem.IsAboutMoney);
+        Assert.Contains(
+            $"CDR {cdr} from 11.01 BRL to 5.00 BRL", problem.Text, StringComparison.Ordinal);
+    }
+
     private static (decimal Net, decimal Gross) Cost(JsonObject json) => (
         (decimal)json["total_cost"]!["excl_vat"]!, (decimal)json["total_cost"]!["incl_vat"]!);
 

@@ -35,6 +35,7 @@ public sealed class DriverBillTests : IAsyncDisposable
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("tomada-");
     private readonly List<Sold> _sold = [];
+    private readonly List<Money> _announced = [];
     private HistoryIndex _index;
     private int _indexed;
     private int _followed;
@@ -145,6 +146,21 @@ public sealed class DriverBillTests : IAsyncDisposable
         await PassOnAsync(_sold[^1], to: 0);
 
         Assert.Equal(Brl(sold.Owed), (await Bills.SumAsync(s_november, Stop)).Totals[0].Total);
+    }
+
+    [Fact]
+    public async Task An_adjustment_is_announced_once_even_across_a_restart()
+    {
+        Sold sold = await ChargeAsync("ana", 8);
+        await FollowAsync();
+
+        await PassOnAsync(sold, to: 500);
+        await _world.RestartAsync();
+        await PassOnAsync(sold, to: 500);
+        await PassOnAsync(sold, to: 100, seller: CompanyId.Parse("br-zzz"));
+        await PassOnAsync(sold, to: 0);
+
+        Assert.Equal([Brl(500), Brl(0)], _announced);
     }
 
     [Theory]
@@ -328,8 +344,18 @@ public sealed class DriverBillTests : IAsyncDisposable
         }
     }
 
-    private Task PassOnAsync(Sold sold, long to) => _world.Service.Bills.PassOnAsync(
-        [new(Owner, Home, _world.Now, new(sold.Id, 1, 2, Brl(sold.Owed), Brl(to), []))], Stop);
+    private Task PassOnAsync(Sold sold, long to, CompanyId? seller = null)
+    {
+        ChargeCredit terms = new(sold.Id, 1, 2, Brl(sold.Owed), Brl(to), []);
+        return _world.Service.Bills.PassOnAsync(
+            [new(seller ?? Owner, Home, _world.Now, terms)], AnnounceAsync, Stop);
+
+        Task AnnounceAsync(IssuedCredit credit)
+        {
+            _announced.Add(credit.Terms.To);
+            return Task.CompletedTask;
+        }
+    }
 
     private async Task DisputeAsync(Sold sold, Money admitted, bool isCredited)
     {

@@ -17,7 +17,7 @@ internal sealed class SessionSender
     /// <summary>The problem of a CDR that the backend keeps rejecting.</summary>
     public const string RejectedProblem = "cdr-rejected";
 
-    /// <summary>The problem of a credit that OCPI 2.1.1 cannot carry.</summary>
+    /// <summary>The problem of a credit for which the backend gets no credit CDR.</summary>
     public const string CreditProblem = "cdr-credit";
 
     private const string Delivered = "delivered";

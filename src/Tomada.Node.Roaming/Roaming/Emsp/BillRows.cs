@@ -106,6 +106,9 @@ internal sealed class BillRows(SqliteConnection connection)
             RowHash.Of(Credits, $"{charge}", bytes)) > 0;
     }
 
+    public bool HasCredit(string adjustment, ChargeId charge) => connection.Select(
+        "SELECT 1 FROM bill_credits WHERE id = ?1", _ => true, $"{charge} {adjustment}").Count > 0;
+
     public Money SumCredits(string charge, Currency currency) => new(
         connection.Select(
             "SELECT bytes, sha256 FROM bill_credits WHERE charge = ?1",

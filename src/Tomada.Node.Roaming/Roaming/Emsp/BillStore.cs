@@ -15,7 +15,11 @@ internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
     /// Applies the credits outside the ledger to the drivers' bills and to the CPO's revenue. Call
     /// it regularly, because a credit can arrive before the node knows its charge.
     /// </summary>
-    public async Task PassOnAsync(IEnumerable<IssuedCredit> credits, CancellationToken ct)
+    /// <param name="credits">All credits that the company has issued or received.</param>
+    /// <param name="announce">Gets each received credit before it is first stored.</param>
+    /// <param name="ct">Cancels the wait for the disk.</param>
+    public async Task PassOnAsync(
+        IEnumerable<IssuedCredit> credits, Func<IssuedCredit, Task> announce, CancellationToken ct)
     {
         foreach (IssuedCredit each in credits.Where(x => !_passedOn.GetValueOrDefault(x.Id)))
         {
@@ -28,6 +32,12 @@ internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
             }
             else if (!terms.IsPenalty && store.Read(rows => CanRefund(rows, terms.Charge.Leg)))
             {
+                if (store.Read(rows => FindCpo(rows, terms.Charge.Leg) == each.Seller
+                    && !rows.Bills.HasCredit(id, terms.Charge)))
+                {
+                    await announce(each);
+                }
+
                 await CreditAsync(id, each.Seller, terms.Charge, amount, ct);
                 _passedOn[each.Id] = true;
             }

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.Node.Agreements;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
@@ -9,6 +10,7 @@ using Tomada.Node.DriverApp.Push;
 using Tomada.Node.DriverApp.Reports;
 using Tomada.Node.Handlers;
 using Tomada.Node.Ocpi;
+using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
@@ -72,10 +74,16 @@ internal sealed class DriverAppFeature(
         Supervisor workers = node.GetRequiredService<Supervisor>();
         workers.Add(bills.CreateWorker());
         AgreementStore agreements = node.GetRequiredService<AgreementStore>();
+        OcpiService backends = node.GetRequiredService<OcpiService>();
         TimeSpan period = SessionHistoryLimits.BookingInterval;
         workers.Add(Worker.Every(
-            "credits for drivers", period, ct => app.Emsp.Bills.PassOnAsync(agreements.Credits, ct),
+            "credits for drivers", period,
+            ct => app.Emsp.Bills.PassOnAsync(agreements.Credits, AnnounceAsync, ct),
             new(period, period)));
         return bills;
+
+        Task AnnounceAsync(IssuedCredit credit) => backends.Bridge is { } bridge
+            ? AdjustedCdrs.ListAsync(bridge.Context, credit)
+            : Task.CompletedTask;
     }
 }

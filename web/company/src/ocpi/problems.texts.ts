@@ -56,8 +56,8 @@ export const t = texts({
   ],
   'kind.cdr-credit': ['Credits to enter by hand', 'Estornos para lançar manualmente'],
   'advice.cdr-credit': [
-    'OCPI 2.1.1 has no credit CDRs. Cancel these CDRs in the backend, or the drivers pay too much.',
-    'O OCPI 2.1.1 não tem CDR de estorno. Cancele estes CDRs no backend, ou os motoristas pagarão a mais.',
+    'The backend gets no credit CDRs for these. Enter them there, or the drivers pay too much.',
+    'O backend não recebe estes estornos como CDR. Lance-os nele, ou os motoristas pagarão a mais.',
   ],
   'kind.cdr-unmatched': ['CDRs without a known driver', 'CDRs sem motorista identificado'],
   'advice.cdr-unmatched': [
