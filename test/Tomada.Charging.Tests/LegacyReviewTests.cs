@@ -72,6 +72,12 @@ public class LegacyReviewTests
         Assert.Equal(new HoldCause(code), CdrTerms.Codec.Decode(stored).Doubt);
     }
 
+    [Fact]
+    public void The_released_sentence_of_a_late_credit_keeps_its_code() => Assert.Equal(
+        HoldCode.CreditTooLate,
+        Read("the backend credited it too late to revoke CDR a/1/1; refund br-bbb directly")
+            .MainCause);
+
     private static CpoSession Read(string review, CpoState state = CpoState.Held) => CpoSession
         .Codec.Decode(CpoSession.Codec.Encode(
             s_session with { State = state, LegacyReview = review }))

@@ -250,9 +250,8 @@ public class LifecycleTests
                 || happened is not (StaffBilled or StaffWroteOff),
             "staff do not change a session that is being submitted");
         Require(
-            !ListFees(before).Except(ListFees(after)).Any() || after.State == CpoState.Charging
-                || happened is StaffBilled or StaffWroteOff or StaffDismissed,
-            "an uncredited fee stays until staff see it, or the node tries its credit again");
+            !ListFees(before).Except(ListFees(after)).Any() || happened is StaffDismissed,
+            "an uncredited fee stays until staff dismiss it");
         Require(after.Apply(happened) == after, "a repeated event changes nothing");
         return true;
 

@@ -83,7 +83,8 @@ public static partial class HoldSentences
         [HoldCode.CreditTooLate] =
             "the backend credited it too late to revoke CDR {id}; refund {company} directly",
         [HoldCode.FeeNotCredited] =
-            "the ledger rejected the credit of no-show fee {id}; refund it to {company}",
+            "the node could not credit no-show fee {id}; refund {company} with "
+            + "'tomada company credit-cdr'",
         [HoldCode.LateReport] =
             "the station reported {energyWh} Wh after staff had closed the session",
         [HoldCode.LateCdrEnergy] =

@@ -133,25 +133,11 @@ public static class SessionLifecycle
         !session.Causes.Contains(FeeCause(session, fee))
         && session.Causes.Count(IsFee) < SessionHold.FeesMax;
 
-    /// <summary>Other causes replace each other, but a fee stays until staff have seen it.
-    /// </summary>
-    private static CpoSession KeepFees(CpoSession before, CpoSession after, CpoEvent happened)
-    {
-        if (happened is StaffBilled or StaffWroteOff or StaffDismissed)
-        {
-            return after;
-        }
-
-        // A reopened session tries its credits again.
-        if (after.State == CpoState.Charging)
-        {
-            return after;
-        }
-
-        return before.HasCause(HoldCode.FeeNotCredited)
+    /// <summary>Other causes replace each other, but a fee stays until staff dismiss it.</summary>
+    private static CpoSession KeepFees(CpoSession before, CpoSession after, CpoEvent happened) =>
+        before.HasCause(HoldCode.FeeNotCredited) && happened is not StaffDismissed
             ? AddCauses(after, before.Causes.Where(IsFee))
             : after;
-    }
 
     private static CpoSession AddCauses(CpoSession session, IEnumerable<HoldCause> causes) =>
         Notify(session, [.. (session.Hold?.Causes ?? []).Union(causes)]);

@@ -36,6 +36,21 @@ public static class NoShowPolicy
         where HolderPolicy.ExcuseOf(state, leg, session) != LegExcuse.None
         select fee.Leg;
 
+    /// <summary>Returns the credit of a leg from a time whose data the node has lost, or null.
+    /// Nothing shows that the node ran in that time, so it counts as an outage.</summary>
+    public static CreditCdr? FindLostCredit(LedgerState state, LegId id, TimeWindow lost)
+    {
+        if (!state.Edition.CorrectsCharges || state.FindLeg(id) is not { } leg)
+        {
+            return null;
+        }
+
+        Timestamp from =
+            new[] { lost.From, leg.Request.Window.From, state.Trips[id.Trip].ProposedAt }.Max();
+        Timestamp until = new[] { lost.Until, LegWatch.EndOf(leg) }.Min();
+        return until.Since(from) >= ReservationPolicy.WaitOf(leg) ? CreateCredit(state, id) : null;
+    }
+
     /// <summary>Returns the credit that is due for a leg that has ended, or null.</summary>
     /// <param name="state">The ledger, with the leg's trip even if it is archived.</param>
     /// <param name="id">The leg.</param>

@@ -175,6 +175,19 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         Start();
     }
 
+    /// <summary>Runs what a start does after a loss of data, until it has nothing to do.</summary>
+    public async Task CreditLostFeesAsync(Timestamp? backupAt, Timestamp restoredAt)
+    {
+        Storage.RestoreRecord? restore = backupAt is { } at
+            ? new(ToWall(restoredAt), ToWall(at), IsComplete: false)
+            : null;
+        Cpo.CreditLostFees(_tasks, restore, restore is null ? restoredAt.UnixMs : null);
+        await SettleAsync();
+
+        static DateTimeOffset ToWall(Timestamp time) =>
+            DateTimeOffset.FromUnixTimeMilliseconds(time.UnixMs);
+    }
+
     public async ValueTask DisposeAsync()
     {
         await StopAsync();

@@ -86,6 +86,12 @@ internal static class CpoLimits
     /// </summary>
     public static TimeSpan LostSessionsAskedFor { get; } = TimeSpan.FromDays(7);
 
+    /// <summary>How long after a restore a CPO credits the no-show fees of the lost time.</summary>
+    public static TimeSpan LostFeesCreditedFor { get; } = TimeSpan.FromDays(30);
+
+    /// <summary>How many days before a restore it searches the archive for those fees.</summary>
+    public const int LostFeeDaysMax = 100;
+
     /// <summary>How long an offline authorization is valid, in wall time.</summary>
     public static TimeSpan OfflineStartWithin { get; } = TimeSpan.FromMinutes(10);
 

@@ -146,6 +146,22 @@ internal sealed class CpoService
         }));
     }
 
+    /// <summary>Adds a worker for each loss of data that may have left no-show fees.</summary>
+    public void CreditLostFees(Supervisor tasks, Storage.RestoreRecord? restore, long? emptyAtMs)
+    {
+        if (restore is { IsComplete: false })
+        {
+            tasks.Add(new LostFees(_ledger, Wall, restore.DataAt, restore.At).CreateWorker());
+        }
+
+        LedgerState state = _ledger.State();
+        if (emptyAtMs is { } ms && state.MayPrecede(state.Genesis.Draft.Time, ms))
+        {
+            DateTimeOffset at = DateTimeOffset.FromUnixTimeMilliseconds(ms);
+            tasks.Add(new LostFees(_ledger, Wall, null, at).CreateWorker());
+        }
+    }
+
     private async Task<OrderResult> UnlockAsync(
         CompanyId home, UnlockCall call, CancellationToken ct)
     {

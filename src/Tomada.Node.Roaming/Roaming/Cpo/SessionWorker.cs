@@ -319,6 +319,7 @@ internal sealed class SessionWorker(
 
         // The ledger's deadline does not limit what staff decide about the company's own drivers.
         bool isOwn = session.Voucher is not null && session.IsOffLedger(ledger.Self);
+        CpoSession known = session;
         if (isOwn || state.DecidedTime(ledger.Now()) <= until)
         {
             if (session.Grant?.Alias is not null && !await emsp.SendCardAsync(session, ct))
@@ -343,10 +344,13 @@ internal sealed class SessionWorker(
                 return true;
             }
 
-            if (!await holders.CreditAsync(updated, ct))
-            {
-                return false;
-            }
+            known = updated;
+        }
+
+        // A session that is too late to bill still shows that its driver came.
+        if (!await holders.CreditAsync(known, ct))
+        {
+            return false;
         }
 
         // Staff may have decided again during the call, even if they changed only the amount.

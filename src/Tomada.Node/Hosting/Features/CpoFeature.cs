@@ -55,6 +55,7 @@ internal sealed class CpoFeature(
         }
 
         service.AddWorkers(tasks, restoredAt);
+        service.CreditLostFees(tasks, store.Holds.Restore, store.Holds.EmptyAtMs);
         health.Add(settings.CheckGateway);
         health.Add(service.InReview.CheckHealth);
         return service;

@@ -142,13 +142,16 @@ export const t = texts({
     'Apenas a energia comprovada é faturada.',
   ],
   'cause.credit-too-late': [
-    'The backend credited it too late to revoke CDR {id}. Refund {company} directly.',
-    'O backend fez o estorno tarde demais para revogar o CDR {id}. Reembolse {company} '
-    + 'diretamente.',
+    'The backend credited it too late to revoke CDR {id}. Lower that charge to zero, so that '
+    + '{company} refunds its driver.',
+    'O backend fez o estorno tarde demais para revogar o CDR {id}. Reduza essa cobrança a zero, '
+    + 'para que {company} reembolse o motorista.',
   ],
   'cause.fee-not-credited': [
-    'The ledger rejected the credit of no-show fee {id}. Refund it to {company}.',
-    'A rede recusou o estorno da taxa de não comparecimento {id}. Reembolse {company}.',
+    'The node could not credit no-show fee {id}. Lower that charge to zero, so that {company} '
+    + 'refunds its driver.',
+    'O nó não conseguiu estornar a taxa de não comparecimento {id}. Reduza essa cobrança a zero, '
+    + 'para que {company} reembolse o motorista.',
   ],
   'cause.late-report': [
     'The charging station reported {energyWh} after staff had closed the session.',
