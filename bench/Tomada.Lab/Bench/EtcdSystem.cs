@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
 using Tomada.Demo.Scenario;
+using Tomada.Testing;
 
 namespace Tomada.Lab.Bench;
 
@@ -127,24 +127,8 @@ internal sealed class EtcdSystem : IBenchSystem
         }
     }
 
-    /// <summary>Ports that were free a moment ago.</summary>
-    internal static IPEndPoint[] FreePorts(int count)
-    {
-        TcpListener[] listeners =
-            [.. Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0))];
-        foreach (TcpListener each in listeners)
-        {
-            each.Start();
-        }
-
-        IPEndPoint[] free = [.. listeners.Select(each => (IPEndPoint)each.LocalEndpoint)];
-        foreach (TcpListener each in listeners)
-        {
-            each.Dispose();
-        }
-
-        return free;
-    }
+    internal static IPEndPoint[] FreePorts(int count) =>
+        [.. Enumerable.Range(0, count).Select(_ => Ports.ReserveAddress())];
 
     private async Task<int?> FindLeaderAsync(CancellationToken stop)
     {
