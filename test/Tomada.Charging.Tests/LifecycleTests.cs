@@ -1,6 +1,5 @@
 using CsCheck;
 using Tomada.Ledger;
-using Tomada.Primitives;
 using static Tomada.Charging.CpoEvent;
 using static Tomada.Charging.Tests.Site;
 
@@ -78,36 +77,15 @@ public class LifecycleTests
     }
 
     [Fact]
-    public void An_uncredited_fee_outlasts_a_delay_and_holds_no_bill()
+    public void Late_news_outlasts_a_delay()
     {
-        HoldCause fee = new(HoldCode.FeeNotCredited, Emsp, Id: $"{_site.Id}");
+        HoldCause news = new(HoldCode.LateReport, EnergyWh: 5);
         CpoSession delayed = _site.Charge(10_000).Apply(End).Apply(new Delayed());
-        CpoSession held = _site.Charge(10_000)
-            .Apply(End with { Checks = s_passing with { LacksArchive = () => true } });
 
-        CpoSession done = AddFee(delayed).Apply(new Delayed()).Apply(new NothingToBill());
+        CpoSession done = delayed.Apply(new LateNews(delayed.Causes.Add(news)))
+            .Apply(new Delayed()).Apply(new NothingToBill());
 
-        Assert.Equal(fee, Assert.Single(done.Causes));
-        Assert.Equal(CpoState.Reporting, AddFee(held).Apply(Facts).Apply(End).State);
-
-        CpoSession AddFee(CpoSession to) => to.Apply(new CreditRejected(_site.Id));
-    }
-
-    [Fact]
-    public void Other_causes_leave_room_for_every_uncredited_fee()
-    {
-        HoldCause late = new(HoldCode.LateReport);
-        LateNews news = new([.. Enumerable.Range(1, 8).Select(i => late with { EnergyWh = i })]);
-        LegId[] fees =
-            [.. Enumerable.Range(1, SessionHold.FeesMax).Select(i => new LegId(_site.Id.Trip, i))];
-
-        CpoSession full = fees.Aggregate(
-            _site.Charge(10_000).Apply(End).Apply(news),
-            (session, fee) => session.Apply(new CreditRejected(fee)));
-        CpoSession read = CpoSession.Codec.Decode(CpoSession.Codec.Encode(full));
-
-        Assert.Equal(fees.Select(each => $"{each}"), ListFees(read));
-        Assert.Same(full, full.Apply(new CreditRejected(new LegId(default, 1))));
+        Assert.Equal(news, Assert.Single(done.Causes));
     }
 
     [Fact]
@@ -249,18 +227,12 @@ public class LifecycleTests
             before is not { IsSubmitting: true, EmspWait: null }
                 || happened is not (StaffBilled or StaffWroteOff),
             "staff do not change a session that is being submitted");
-        Require(
-            !ListFees(before).Except(ListFees(after)).Any() || happened is StaffDismissed,
-            "an uncredited fee stays until staff dismiss it");
         Require(after.Apply(happened) == after, "a repeated event changes nothing");
         return true;
 
         void Require(bool holds, string rule) => Assert.True(
             holds, holds ? null : $"{happened.GetType().Name} in {before.State} breaks: {rule}");
     }
-
-    private static IEnumerable<string?> ListFees(CpoSession session) =>
-        session.Causes.Where(each => each.Code == HoldCode.FeeNotCredited).Select(each => each.Id);
 
     private CpoSession Offline(long cap)
     {
@@ -292,7 +264,7 @@ public class LifecycleTests
             new CdrCreated(cdr), new CdrRevoked(), new NothingToBill(), new CdrRecovered(cdr, true),
             new ListedByEmsp(Emsp), new Superseded(), new BackendVoided(true),
             new BackendCorrected(2), new BackendCorrected(99), new InvoiceInDoubt(),
-            new InvoiceInDoubt(IsDecisionOld: true), new CreditRejected(_site.Id),
+            new InvoiceInDoubt(IsDecisionOld: true),
             new LateNews([new(HoldCode.LateReport, EnergyWh: 5)]), new StaffBilled(false),
             new StaffBilled(true), new StaffWroteOff(true), new StaffWroteOff(false),
             new StaffDismissed(cdr), new StaffDismissed(LiveCdr: null),

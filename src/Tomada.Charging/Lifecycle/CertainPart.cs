@@ -29,7 +29,7 @@ public static class CertainPart
         && !MayBeBilledElsewhere(session)
         && session.Causes.All(each => each.Code
             is HoldCode.StationSilent or HoldCode.ReadingsFall or HoldCode.EnergyInDoubt
-            or HoldCode.CapTooLow or HoldCode.VoucherForLaterTariff or HoldCode.FeeNotCredited);
+            or HoldCode.CapTooLow or HoldCode.VoucherForLaterTariff);
 
     /// <summary>
     /// Returns whether a backend's CDR with other times may have billed a session. That CDR

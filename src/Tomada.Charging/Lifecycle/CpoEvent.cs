@@ -98,9 +98,6 @@ public abstract record CpoEvent
     /// <summary>News arrived that the node may no longer act on by itself.</summary>
     public sealed record LateNews(ImmutableArray<HoldCause> Causes) : CpoEvent;
 
-    /// <summary>It disproves a no-show fee, but the ledger rejected the credit.</summary>
-    public sealed record CreditRejected(LegId Fee) : CpoEvent;
-
     /// <summary>Staff billed it.</summary>
     public sealed record StaffBilled(bool IsOffLedger) : CpoEvent;
 

@@ -55,7 +55,6 @@ public enum HoldCode
     CreditTooLate = 35,
     AwaitsCdr = 48,
     ReportDelayed = 49,
-    FeeNotCredited = 51,
 
     // News that arrived after staff had decided.
     LateReport = 36,

@@ -82,9 +82,6 @@ public static partial class HoldSentences
         [HoldCode.CertainEnergyBilled] = "only the certain energy is billed: {detail}",
         [HoldCode.CreditTooLate] =
             "the backend credited it too late to revoke CDR {id}; refund {company} directly",
-        [HoldCode.FeeNotCredited] =
-            "the node could not credit no-show fee {id}; refund {company} with "
-            + "'tomada company credit-cdr'",
         [HoldCode.LateReport] =
             "the station reported {energyWh} Wh after staff had closed the session",
         [HoldCode.LateCdrEnergy] =

@@ -12,11 +12,7 @@ namespace Tomada.Charging;
 /// <param name="Causes">At least one. The first is the main one.</param>
 public sealed record SessionHold(ImmutableArray<HoldCause> Causes)
 {
-    /// <summary>How many uncredited fees a session names. Other causes have their own room.
-    /// </summary>
-    public const int FeesMax = 16;
-
-    public const int CausesMax = 8 + FeesMax;
+    private const int CausesMax = 8;
 
     public static Codec<SessionHold> Codec { get; } = RecordCodec<SessionHold>.Part()
         .Field(1, "causes", x => x.Causes, Codecs.List(HoldCause.Codec, 1, CausesMax));

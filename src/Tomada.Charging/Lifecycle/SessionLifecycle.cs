@@ -24,12 +24,7 @@ public static class SessionLifecycle
     /// </summary>
     public static CpoSession Apply(this CpoSession session, CpoEvent happened)
     {
-        if (!Accepts(session, happened))
-        {
-            return session;
-        }
-
-        CpoSession next = KeepFees(session, Next(session, happened), happened);
+        CpoSession next = Accepts(session, happened) ? Next(session, happened) : session;
         return next == session ? session : next;
     }
 
@@ -66,7 +61,6 @@ public static class SessionLifecycle
         InvoiceInDoubt => IsUndecidedSale(session) && !session.HasCause(HoldCode.MayBeInvoiced),
         BackendVoided or BackendCorrected => session.State != CpoState.Reserved,
         LateNews => session.State != CpoState.Charging,
-        CreditRejected(var fee) => session.State != CpoState.Charging && IsNewFee(session, fee),
         StaffBilled or StaffWroteOff => session.AllowsDecision,
         StaffDismissed { LiveCdr: null } when session.State == CpoState.Held => false,
         StaffDismissed => session.State != CpoState.Charging && !IsDelayed(session),
@@ -111,7 +105,6 @@ public static class SessionLifecycle
         BackendCorrected(var attempt) =>
             Correct(session with { Decided = null, CertainCost = null }, attempt),
         LateNews(var causes) => Notify(WithoutRequest(session), causes),
-        CreditRejected(var fee) => AddCauses(session, [FeeCause(session, fee)]),
         StaffBilled(var isOffLedger) => Decide(session, Payable(isOffLedger)),
         StaffWroteOff(var isLive) => Decide(session, Voided(isLive)),
         StaffDismissed({ } cdr) when session.State == CpoState.Held => KeepCdr(session, cdr),
@@ -123,24 +116,6 @@ public static class SessionLifecycle
             [new(HoldCode.NotAccepted, session.Request!.Home, Detail: why)]),
         _ => throw new UnreachableException(happened.GetType().Name),
     };
-
-    private static bool IsFee(HoldCause cause) => cause.Code == HoldCode.FeeNotCredited;
-
-    private static HoldCause FeeCause(CpoSession session, LegId fee) =>
-        new(HoldCode.FeeNotCredited, session.Home, Id: $"{fee}");
-
-    private static bool IsNewFee(CpoSession session, LegId fee) =>
-        !session.Causes.Contains(FeeCause(session, fee))
-        && session.Causes.Count(IsFee) < SessionHold.FeesMax;
-
-    /// <summary>Other causes replace each other, but a fee stays until staff dismiss it.</summary>
-    private static CpoSession KeepFees(CpoSession before, CpoSession after, CpoEvent happened) =>
-        before.HasCause(HoldCode.FeeNotCredited) && happened is not StaffDismissed
-            ? AddCauses(after, before.Causes.Where(IsFee))
-            : after;
-
-    private static CpoSession AddCauses(CpoSession session, IEnumerable<HoldCause> causes) =>
-        Notify(session, [.. (session.Hold?.Causes ?? []).Union(causes)]);
 
     /// <summary>Returns whether staff may have billed or waived the session's charge.</summary>
     private static bool MayBeDecided(CpoSession session, FactsChanged facts)
@@ -278,9 +253,7 @@ public static class SessionLifecycle
     private static CpoSession Reevaluate(CpoSession session, Func<HoldCause, HoldCause?> recheck)
     {
         ImmutableArray<HoldCause> left = [.. session.Causes.Select(recheck).OfType<HoldCause>()];
-
-        // A fee is no doubt about this bill.
-        return left.All(IsFee) ? Reopen(session) : Hold(session, left);
+        return left.IsEmpty ? Reopen(session) : Hold(session, left);
     }
 
     private static CpoSession RecheckOverlap(

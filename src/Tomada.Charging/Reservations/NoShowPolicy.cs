@@ -12,15 +12,22 @@ public static class NoShowPolicy
     public static bool HasFee(LedgerState state, Trip trip, Leg leg) =>
         NoShowRules.CostOf(state, trip, leg, null).Amount > 0;
 
-    /// <summary>Returns the credit of a leg's whole fee, or null if no fee stands.</summary>
-    public static CreditCdr? CreateCredit(LedgerState state, LegId id) =>
-        state.Of(Tables.BrokenLegs).GetValueOrDefault(id)
-            is { Reason: BreakReason.NotUsed, Penalty.Amount: > 0 } fee
-        && fee.State != PenaltyState.Credited
-        && state.Of(Tables.Disputes).GetValueOrDefault(id)
-            is not { State: DisputeState.Credited, Admitted.Amount: 0 }
-            ? new CreditCdr(id, Money.Zero(fee.Penalty.Currency))
-            : null;
+    /// <summary>Returns the credit of all that is left of a leg's fee, or null if nothing is.
+    /// </summary>
+    public static CreditCdr? CreateCredit(LedgerState state, LegId id)
+    {
+        if (state.Of(Tables.BrokenLegs).GetValueOrDefault(id)
+            is not { Reason: BreakReason.NotUsed, Penalty.Amount: > 0 } fee)
+        {
+            return null;
+        }
+
+        Dispute? dispute = state.Of(Tables.Disputes).GetValueOrDefault(id);
+        bool stands = dispute is { State: DisputeState.Credited }
+            ? dispute.Admitted.Amount > 0
+            : fee.State != PenaltyState.Credited;
+        return stands ? new CreditCdr(id, Money.Zero(fee.Penalty.Currency)) : null;
+    }
 
     /// <summary>Lists the legs at a session's location whose fee stands, although the session may
     /// be their holder's.</summary>
@@ -50,6 +57,16 @@ public static class NoShowPolicy
         Timestamp until = new[] { lost.Until, LegWatch.EndOf(leg) }.Min();
         return until.Since(from) >= ReservationPolicy.WaitOf(leg) ? CreateCredit(state, id) : null;
     }
+
+    /// <summary>Lists a CPO's fees that were booked in a lost time, and are only in a view of the
+    /// past.</summary>
+    public static IEnumerable<LegId> ListPastLost(
+        LedgerState state, LedgerState past, CompanyId cpo, TimeWindow lost) =>
+        from fee in past.Of(Tables.BrokenLegs).Values
+        where state.Edition.CorrectsCharges && fee.Owner == cpo && lost.Contains(fee.At)
+        where !state.Of(Tables.BrokenLegs).ContainsKey(fee.Leg)
+        where CreateCredit(past, fee.Leg) is not null
+        select fee.Leg;
 
     /// <summary>Returns the credit that is due for a leg that has ended, or null.</summary>
     /// <param name="state">The ledger, with the leg's trip even if it is archived.</param>

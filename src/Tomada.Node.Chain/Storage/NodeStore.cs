@@ -42,6 +42,8 @@ public sealed class NodeStore : IDisposable
     /// <summary>What a restore has suspended.</summary>
     public RestoreHolds Holds { get; }
 
+    public LostTimes LostTimes => new(Database);
+
     /// <summary>Snapshots of the state, beside the chain.</summary>
     public SnapshotStore Snapshots { get; }
 

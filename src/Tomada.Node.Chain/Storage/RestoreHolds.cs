@@ -65,6 +65,7 @@ public sealed class RestoreHolds
         ALTER TABLE restore_holds ADD COLUMN sha256 BLOB;
         ALTER TABLE last_restore ADD COLUMN sha256 BLOB;
         """,
+        LostTimes.Migration,
     ]);
 
     /// <summary>Null if the directory was never restored.</summary>
@@ -137,7 +138,8 @@ public sealed class RestoreHolds
     {
         byte[] bytes = new byte[sizeof(long)];
         BinaryPrimitives.WriteInt64BigEndian(bytes, now.ToUnixTimeMilliseconds());
-        _file.Write(db => MetaRows.Write(db, new MetaRecord(EmptyKey, bytes)));
+        _file.Write(db => MetaRows.Write(db, new MetaRecord(EmptyKey, bytes))
+            + LostTimes.Save(db, new LostTime(now.ToUnixTimeMilliseconds())));
         Reload();
     }
 

@@ -77,7 +77,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _charging = new(_ledger, _submitter, _stations, options.Wall, options.SignedValues);
         _conflicts = new ConflictHandler(
             _ledger, broker, store, _submitter, _stations, _charging, options.Wall, PlanOf,
-            options.Cpo?.Holders);
+            options.Cpo);
         _clearing = new ClearingHandler(
             _ledger, _submitter, options.Logger, options.Emsp, options.SignedValues);
         _receipts = new ReceiptHandler(broker, store, options.Receipts);

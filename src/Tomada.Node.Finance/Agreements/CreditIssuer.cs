@@ -21,12 +21,13 @@ internal sealed class CreditIssuer(AgreementStore store, AgreementExchange excha
     public ChargeBalanceAnswer Describe(HistoryView history, ChargeId id)
     {
         PastCharge charge = Require(history, id);
-        IssuedCredit? last =
-            CreditsOf(store.Of(charge.Line.Buyer).Book, id, charge).LastOrDefault();
         return new(
-            last?.Terms.To ?? charge.Standing, charge.NettedIn,
-            NeedsTransaction(history.State, id, charge));
+            BalanceOf(id, charge), charge.NettedIn, NeedsTransaction(history.State, id, charge));
     }
+
+    /// <summary>Returns what is left of a charge; null if the history lacks it.</summary>
+    public Money? FindBalance(HistoryView history, ChargeId id) =>
+        PastCharge.Find(history, id) is { } charge ? BalanceOf(id, charge) : null;
 
     /// <summary>Returns why a transaction would credit an adjusted charge again, or null.</summary>
     public string? FindRepeatedCredit(LedgerState state, Body body)
@@ -102,6 +103,10 @@ internal sealed class CreditIssuer(AgreementStore store, AgreementExchange excha
                 $"Restam {from} desta cobrança, por isso ela não pode ser reduzida para {owed}.");
         }
     }
+
+    private Money BalanceOf(ChargeId id, PastCharge charge) =>
+        CreditsOf(store.Of(charge.Line.Buyer).Book, id, charge).LastOrDefault()?.Terms.To
+        ?? charge.Standing;
 
     private PastCharge Require(HistoryView history, ChargeId id) =>
         PastCharge.Find(history, id) is { } charge

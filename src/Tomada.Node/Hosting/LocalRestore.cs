@@ -173,6 +173,7 @@ public static class LocalRestore
         }
 
         using Database file = NodeStore.OpenFile(staging, NodeHost.Extensions);
+        new LostTimes(file).Add(record);
         return Record(staging, file, record, []);
     }
 

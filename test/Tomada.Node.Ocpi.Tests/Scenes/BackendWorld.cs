@@ -93,11 +93,11 @@ internal sealed class BackendWorld : SceneWorld
 
         await Eventually.UntilAsync(
             () => _bridge.Context.Problems.List(null, ChargeIntake.WaitingProblem).Count == 0);
-        return Ledger.State.Of(Tables.BrokenLegs)[Id].State;
+        return await WaitForFeeAsync();
     }
 
     /// <summary>Reports too late, while the ledger rejects credits during a netting.</summary>
-    /// <returns>The state of the fee after the next round.</returns>
+    /// <returns>The state of the fee after the next attempt.</returns>
     public async Task<PenaltyState?> ReportDuringNettingAsync()
     {
         JsonObject cdr = await ChargeUnreportedAsync();
@@ -108,13 +108,10 @@ internal sealed class BackendWorld : SceneWorld
 
         (await _backend.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
 
-        Assert.Single(_bridge.Context.Problems.List(null, ChargeIntake.WaitingProblem));
+        Assert.Single(Service.Store.ListFees());
         Assert.Empty(_bridge.Context.Problems.List(null, NoShowFees.Problem));
         Fail = _ => null;
-        await _bridge.Module<ChargingModule>().RunRoundAsync(Stop);
-        await Eventually.UntilAsync(
-            () => _bridge.Context.Problems.List(null, ChargeIntake.WaitingProblem).Count == 0);
-        return Ledger.State.Of(Tables.BrokenLegs)[Id].State;
+        return await WaitForFeeAsync();
     }
 
     /// <summary>Lets a CDR without a reference disprove a fee, as an offline start would.</summary>
@@ -132,10 +129,10 @@ internal sealed class BackendWorld : SceneWorld
         Assert.Equal(NoShowFees.Waiting, await CreditAsync());
         Receive(batch);
         Assert.Null(await CreditAsync());
-        return Ledger.State.Of(Tables.BrokenLegs)[Id].State;
+        return await WaitForFeeAsync();
 
         Task<string?> CreditAsync() => NoShowFees.CreditAsync(
-            _bridge.Context, charge, new(charge.Party, true, "1", "cpo", []), Stop);
+            _bridge.Context, Service.Fees, charge, new(charge.Party, true, "1", "cpo", []));
     }
 
     protected override async Task ConnectAsync(int evses)

@@ -206,6 +206,13 @@ internal abstract class SceneWorld : IAsyncDisposable
     public Task WaitForCreditAsync() => PassUntilAsync(() =>
         Ledger.State.Of(Tables.BrokenLegs).GetValueOrDefault(Id)?.State == PenaltyState.Credited);
 
+    /// <summary>Returns the fee's state once no credit is waiting.</summary>
+    public async Task<PenaltyState?> WaitForFeeAsync()
+    {
+        await PassUntilAsync(() => Service.Store.ListFees().Count == 0);
+        return Ledger.State.Of(Tables.BrokenLegs)[Id].State;
+    }
+
     public void Receive(BatchContent batch) => _store.History.Fill(batch);
 
     /// <summary>Restarts the handlers, and returns the reviews that they list without the batch.

@@ -75,6 +75,8 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     /// <summary>The eMSP of the signed values that were stored last.</summary>
     public CompanyId? SignedFor { get; private set; }
 
+    public LostTimes LostTimes => _database.LostTimes;
+
     public IReadOnlyList<ReportCharge> Reports => [.. Ledger.Applied.OfType<ReportCharge>()];
 
     public static Digest IdOf(ReportRequest report) =>
@@ -176,17 +178,23 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     }
 
     /// <summary>Runs what a start does after a loss of data, until it has nothing to do.</summary>
-    public async Task CreditLostFeesAsync(Timestamp? backupAt, Timestamp restoredAt)
+    public async Task CreditLostFeesAsync(LostTime? added = null)
     {
-        Storage.RestoreRecord? restore = backupAt is { } at
-            ? new(ToWall(restoredAt), ToWall(at), IsComplete: false)
-            : null;
-        Cpo.CreditLostFees(_tasks, restore, restore is null ? restoredAt.UnixMs : null);
-        await SettleAsync();
+        if (added is not null)
+        {
+            LostTimes.Save(added);
+        }
 
-        static DateTimeOffset ToWall(Timestamp time) =>
-            DateTimeOffset.FromUnixTimeMilliseconds(time.UnixMs);
+        Cpo.CreditLostFees(_tasks, _database);
+        await SettleAsync();
     }
+
+    /// <summary>Lets time pass until no credit of a fee is waiting.</summary>
+    public Task WaitForCreditsAsync() => Eventually.UntilAsync(() =>
+    {
+        Pass(CpoLimits.RetryMax);
+        return Cpo.Store.ListFees().Count == 0;
+    });
 
     public async ValueTask DisposeAsync()
     {

@@ -2,7 +2,9 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Tests.Cpo;
@@ -42,6 +44,7 @@ public class LateHolderTests
             body is CreditCdr && ++credits == 1 ? new Submission(default, null, "no quorum") : null;
         CpoSession session =
             await ChargeAsync(world, card, from.Plus(TimeSpan.FromMinutes(minute)), energyWh);
+        await world.WaitForCreditsAsync();
 
         Assert.Equal(isCredited, FeeOf(world, leg).State == PenaltyState.Credited);
         Assert.False(session.NeedsReview);
@@ -55,44 +58,95 @@ public class LateHolderTests
         await ArchiveAsync(world, leg);
 
         await ChargeAsync(world, CpoWorld.Card, from, 2_000);
+        await world.WaitForCreditsAsync();
 
         Assert.Equal(PenaltyState.Credited, FeeOf(world, leg).State);
     }
 
     [Fact]
-    public async Task Staff_get_a_fee_whose_credit_is_rejected_and_the_session_is_billed()
+    public async Task The_rest_of_a_lowered_fee_is_credited()
     {
         await using CpoWorld world = new();
         (LegId leg, Timestamp from) = MissReservation(world);
-        Submission rejected = new(default, Outcome.Refused(ReasonCode.ChangedTooOften, 1), null);
-        world.Fail = body => body is CreditCdr ? rejected : null;
+        world.Ledger.Submit(new CreditCdr(leg, new Money(100, Currency.Brl)));
+        Assert.Equal(100, OwedOf(world, leg));
+
+        await ChargeAsync(world, CpoWorld.Card, from, 2_000);
+        await world.WaitForCreditsAsync();
+
+        Assert.Equal(0, OwedOf(world, leg));
+    }
+
+    /// <summary>The rule: a fee that is not due is credited, or staff see it until it is.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task A_fee_stays_reported_through_all_failures_until_it_is_credited(int seed)
+    {
+        Submission[] failures =
+        [
+            new(default, Outcome.Refused(ReasonCode.ChangedTooOften, 1), "rejected"),
+            new(default, Outcome.Refused(ReasonCode.PeriodStillNetted, 1), "netting"),
+            new(default, null, "no quorum"),
+            new(default, null, "adjusted") { HasFailed = true },
+        ];
+        Random random = new(seed);
+        await using CpoWorld world = new();
+        (LegId leg, Timestamp from) = MissReservation(world);
+        world.Fail = body => body is CreditCdr ? failures[0] : null;
 
         CpoSession session = await ChargeAsync(world, CpoWorld.Card, from, 2_000);
 
-        Assert.Equal((CpoState.Billed, true), (session.State, session.NeedsReview));
-        Assert.Equal(
-            new HoldCause(HoldCode.FeeNotCredited, CpoWorld.Home, Id: $"{leg}"),
-            Assert.Single(session.Causes));
+        Assert.Equal((CpoState.Billed, false), (session.State, session.NeedsReview));
+        Assert.Empty(world.Cpo.Fees.CheckHealth());
+        for (int step = 0; step < 6; step++)
+        {
+            Submission failure = failures[random.Next(failures.Length)];
+            world.Fail = body => body is CreditCdr ? failure : null;
+            await (random.Next(2) == 0 ? world.RestartAsync() : Task.CompletedTask);
+            await world.SettleAsync();
+            world.Pass(SubmitLimits.RejectedMax);
+            await world.SettleAsync();
+
+            HealthFinding notice = Assert.Single(world.Cpo.Fees.CheckHealth());
+            Assert.EndsWith(
+                $"{failure.Why}. Run 'tomada company credit-cdr {leg} --to 0'.", notice.Message);
+            Assert.Equal((CpoWorld.Home, 300), (notice.Duty!.Partner, notice.Duty.Amount?.Amount));
+        }
+
+        world.Fail = _ => null;
+        world.Pass(SubmitLimits.RejectedMax);
+        await world.WaitForCreditsAsync();
+        await world.SettleAsync();
+        Assert.Equal(0, OwedOf(world, leg));
+        Assert.Empty(world.Cpo.Fees.CheckHealth());
     }
 
     [Fact]
-    public async Task Dismissing_another_cause_in_bulk_leaves_the_fee()
+    public async Task A_fee_that_has_left_the_ledger_is_reported_until_staff_lower_it_to_zero()
     {
         await using CpoWorld world = new();
-        (_, Timestamp from) = MissReservation(world);
-        Submission rejected = new(default, Outcome.Refused(ReasonCode.ChangedTooOften, 1), null);
-        world.Fail = body => body is CreditCdr ? rejected : null;
-        CpoSession billed = await ChargeAsync(world, CpoWorld.Card, from, 2_000);
-        await world.Cpo.Store.SaveAsync(
-            billed.Apply(new CpoEvent.LateNews([new(HoldCode.LateReport, EnergyWh: 5)])));
+        (LegId leg, _) = MissReservation(world);
+        BrokenLeg gone = FeeOf(world, leg) with { Leg = new LegId(leg.Trip, 2) };
+        await world.Cpo.Store.SaveAsync(gone);
+        world.Pass(TimeSpan.FromMinutes(1));
+        world.Ledger.Submit(new CancelTrip(leg.Trip));
         await world.RestartAsync();
+        await world.SettleAsync();
 
-        ReviewResult bulk =
-            await world.Cpo.Review.DismissAsync(billed.Id, null, HoldCode.LateReport);
-        ReviewResult single = await world.Cpo.Review.DismissAsync(billed.Id, null);
+        foreach (long? left in (long?[])[null, 300, 1, 0])
+        {
+            world.Cpo.Fees.FindBalance = _ => left is { } amount ? new(amount, Currency.Brl) : null;
+            world.Pass(CpoLimits.FeeCreditDelayMax);
+            await world.SettleAsync();
 
-        Assert.Contains("no-show fee", bulk.Why, StringComparison.Ordinal);
-        Assert.False(single.Session.NeedsReview);
+            Assert.Equal(
+                left != 0,
+                world.Cpo.Fees.CheckHealth().Any(each => each.Message.Contains("left the ledger")));
+        }
+
+        Assert.Empty(world.Cpo.Store.ListFees());
     }
 
     [Fact]
@@ -113,6 +167,7 @@ public class LateHolderTests
         world.Ledger.Submit(new CancelTrip(leg.Trip));
 
         CpoSession session = await world.FinishAsync(report);
+        await world.WaitForCreditsAsync();
 
         Assert.Equal(CpoState.Held, session.State);
         Assert.Equal(PenaltyState.Credited, FeeOf(world, leg).State);
@@ -143,14 +198,45 @@ public class LateHolderTests
             await ArchiveAsync(world, leg);
         }
 
-        await world.CreditLostFeesAsync(
-            backupMinute is { } minute ? from.Plus(TimeSpan.FromMinutes(minute)) : null,
-            from.Plus(TimeSpan.FromMinutes(restoreMinute)));
+        long untilMs = from.Plus(TimeSpan.FromMinutes(restoreMinute)).UnixMs;
+        long? dataAtMs =
+            backupMinute is { } minute ? from.Plus(TimeSpan.FromMinutes(minute)).UnixMs : null;
 
+        await world.CreditLostFeesAsync(new LostTime(untilMs, dataAtMs, UntilMs: untilMs));
+
+        Assert.Empty(world.LostTimes.List());
         Assert.Equal(
             isCredited ? [new CreditCdr(leg, Money.Zero(Currency.Brl))] : [],
             world.Ledger.Applied.OfType<CreditCdr>());
     }
+
+    [Theory]
+    [InlineData(20, false, true)]
+    [InlineData(27, false, false)]
+    [InlineData(20, true, false)]
+    public async Task A_lost_time_lasts_from_the_newest_block_until_a_start_has_caught_up(
+        int tipMinute, bool isOcpiOnly, bool isCredited)
+    {
+        await using CpoWorld world = new();
+        world.Pass(TimeSpan.FromHours(1));
+        long restoredMs = world.Ledger.Now().UnixMs;
+        (LegId leg, Timestamp from) = MissReservation(world);
+        world.Pass(TimeSpan.FromMinutes(1));
+
+        await world.CreditLostFeesAsync(new LostTime(
+            restoredMs, TipAt: from.Plus(TimeSpan.FromMinutes(tipMinute)), IsOcpiOnly: isOcpiOnly));
+
+        Assert.Null(Assert.Single(world.LostTimes.List()).UntilMs);
+        await world.RestartAsync();
+        world.Ledger.Submit(new CancelTrip(leg.Trip));
+        await world.CreditLostFeesAsync();
+        Assert.Equal(isCredited ? 0 : 300, OwedOf(world, leg));
+        Assert.Empty(world.LostTimes.List());
+    }
+
+    private static long OwedOf(CpoWorld world, LegId leg) =>
+        (world.Ledger.State.Of(Tables.Disputes).GetValueOrDefault(leg)?.Remaining
+            ?? FeeOf(world, leg).Penalty).Amount;
 
     private static async Task ArchiveAsync(CpoWorld world, LegId leg)
     {

@@ -96,6 +96,28 @@ public sealed class LostFileTests
 
         using NodeStore store = NodeHost.OpenStore(data.Path);
         Assert.Equal((7_000, null), (store.Holds.LostBeforeMs, store.Holds.Restore));
+        DataCheckFeature.Run(store, setsAside: true, DateTimeOffset.UnixEpoch.AddSeconds(9));
+        Assert.Equal(new LostTime(9_000), Assert.Single(store.LostTimes.List()) with { Id = 0 });
+    }
+
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(3, true)]
+    public void Only_a_lost_OCPI_database_loses_the_time_at_backends(int file, bool isOcpi)
+    {
+        using Site site = new();
+        site.Do(Act.Run, 0, 63);
+        site.Do(Act.Delete, file, 0);
+        using NodeStore store = NodeHost.OpenStore(site.Data);
+        DateTimeOffset now = DateTimeOffset.UnixEpoch.AddSeconds(9);
+
+        DataCheckFeature.Run(store, setsAside: true, now);
+        Revision.NoteDamage(Path.Combine(site.Data, s_specs[file].FileName));
+        DataCheckFeature.Run(store, setsAside: true, now, ocpiAt: now.AddSeconds(-2));
+
+        Assert.Equal(
+            isOcpi ? [7_000] : [],
+            store.LostTimes.List().Where(each => each.IsOcpiOnly).Select(each => each.DataAtMs));
     }
 
     [Theory]

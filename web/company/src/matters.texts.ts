@@ -105,6 +105,10 @@ export const t = texts({
     'The roaming partner {company} is late with {amount}',
     'O parceiro de roaming {company} está com {amount} em atraso',
   ],
+  'do.creditFee': [
+    'Lower a no-show fee of {amount} to zero, because {company} does not owe it',
+    'Reduza a zero uma taxa de não comparecimento de {amount}, pois {company} não a deve',
+  ],
   'do.refundPartner': [
     'Set off or refund {amount} to the roaming partner {company}',
     'Abata ou devolva {amount} ao parceiro de roaming {company}',

@@ -61,6 +61,18 @@ public sealed class ArchiveReader(HistoryIndex? index)
     /// </summary>
     public bool HasGaps(LedgerState state) => ListMissing(state).Count > 0;
 
+    /// <summary>Returns the state with a CPO's fees of a time that have left the ledger.</summary>
+    public LedgerState IncludePastFees(LedgerState state, CompanyId cpo, TimeWindow time) =>
+        index is not null && PastFees.MayExist(state, time.From)
+            ? Archive.ViewPastFees(state, PastFees.List(new(state, index), cpo, time))
+            : state;
+
+    /// <summary>Returns whether <see cref="IncludePastFees"/> can miss fees since a time.</summary>
+    public bool MayLackPastFees(LedgerState state, Timestamp from) =>
+        index is not null && PastFees.MayExist(state, from)
+        && new[] { HistoryPart.Retired, HistoryPart.Charges }
+            .Any(part => new HistoryView(state, index).Holes(part).Count > 0);
+
     /// <summary>Returns a batch, or null if this node lacks it.</summary>
     public BatchContent? ReadBatch(int batch) =>
         Read(batch, db => ArchiveRows.ReadBatch(db, batch));

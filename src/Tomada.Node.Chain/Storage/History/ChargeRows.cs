@@ -94,6 +94,14 @@ internal static class ChargeRows
             .Distinct().OrderDescending().Take(max),
     ];
 
+    /// <summary>Lists the sources of the fees and penalties that a company is owed in a period.
+    /// </summary>
+    public static List<long> OfFees(SqliteConnection connection, CompanyId creditor, int period) =>
+        // The plus sign keeps SQLite from reading all of the company's CDRs through their index.
+        connection.Select(
+            "SELECT source FROM charges WHERE period = ?1 AND kind = ?2 AND +creditor = ?3",
+            row => row.GetInt64(0), period, (int)ChargeKind.Fee, creditor.Value);
+
     /// <summary>Lists the sources of a company's charges in some periods, newest first.</summary>
     public static List<long> OfCompany(
         SqliteConnection connection, CompanyId company, int first, int last, long below, int max)

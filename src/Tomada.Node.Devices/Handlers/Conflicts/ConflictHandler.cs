@@ -20,7 +20,7 @@ namespace Tomada.Node.Handlers.Conflicts;
 internal sealed class ConflictHandler(
     HandlerLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
     StationHandler stations, ChargingHandler charging, TimeProvider wall,
-    Func<DeviceAddress, RetailPlan?>? planOf = null, HolderIndex? holders = null)
+    Func<DeviceAddress, RetailPlan?>? planOf = null, CpoService? cpo = null)
 {
     private readonly LegWatches _legs = new(store.Database, ledger.Now());
     private readonly Timestamp _startedAt = ledger.Now();
@@ -145,7 +145,7 @@ internal sealed class ConflictHandler(
             }
         }
 
-        _legs.Save(state, id => TrySettle(id, ct));
+        _legs.Save(state, TrySettle);
         foreach ((BrokenLeg broken, _) in _told.Values.Where(x => IsOver(state, x.Broken, now))
             .ToArray())
         {
@@ -196,25 +196,21 @@ internal sealed class ConflictHandler(
 
     /// <summary>Credits an ended leg's fee if it is not due. Returns true when nothing is left.
     /// </summary>
-    private bool TrySettle(LegId id, CancellationToken ct)
+    private bool TrySettle(LegId id)
     {
         if (ledger.Lacks(id))
         {
             return false;
         }
 
-        IEnumerable<CpoSession> sessions = holders?.ListPossible(ledger, id) ?? [];
-        if (NoShowPolicy.FindCredit(ledger.StateWith(id), id, _legs[id], sessions)
-            is not { } credit)
-        {
-            return true;
-        }
-
-        submitter.Submit($"credit {id}", credit, ct);
-        return false;
+        LedgerState state = ledger.StateWith(id);
+        return cpo is null
+            || NoShowPolicy.FindCredit(state, id, _legs[id], cpo.Holders.ListPossible(ledger, id))
+                is null
+            || cpo.Fees.TryAdd(state, id);
     }
 
-    private IReadOnlyList<CpoSession> SessionsOf(LegId id) => holders?.Of(id) ?? [];
+    private IReadOnlyList<CpoSession> SessionsOf(LegId id) => cpo?.Holders.Of(id) ?? [];
 
     /// <summary>Adds what the station shows to the leg's watch.</summary>
     private EvseObservation Observe(LedgerState state, LegId id, Leg leg, EvseShown shown)

@@ -73,7 +73,7 @@ internal sealed class CdrBilling(
             await ListUnpricedAsync(stored);
         }
 
-        string? whyRetry = await NoShowFees.CreditAsync(context, charge, stored, ct);
+        string? whyRetry = await NoShowFees.CreditAsync(context, cpo.Fees, charge, stored);
         return session is null ? ChargeReports.NoRoom : whyRetry;
     }
 

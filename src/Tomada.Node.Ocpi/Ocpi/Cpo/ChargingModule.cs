@@ -52,6 +52,8 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
 
     public HolderIndex Holders => _cpo.Holders;
 
+    public FeeCredits Fees => _cpo.Fees;
+
     public BackendStations Stations { get; }
 
     /// <summary>Returns whether records with card IDs remain, which a later round removes.

@@ -1,20 +1,19 @@
 using Tomada.Charging;
 using Tomada.Ledger;
-using Tomada.Node.Chain;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Cpo;
 
-/// <summary>Credits the no-show fee of a reservation whose session was reported too late.</summary>
+/// <summary>Finds the no-show fee of a reservation whose session was reported too late.</summary>
 internal static class NoShowFees
 {
-    /// <summary>The problem of such a fee that the node could not credit.</summary>
+    /// <summary>The problem of such a fee in an edition that has no credits.</summary>
     public const string Problem = "no-show-fee";
 
     /// <summary>Why a CDR that is already billed must be applied again.</summary>
-    public const string Waiting =
-        "it is still fetching the archive, or its credit has not reached the ledger";
+    public const string Waiting = "it is still fetching the archive";
 
     /// <summary>
     /// Lists the fees that a session disproves. Only the eMSP knows whose card it was, but if
@@ -32,7 +31,7 @@ internal static class NoShowFees
 
     /// <returns><see cref="Waiting"/> if a fee may be left to credit, or else null.</returns>
     public static async Task<string?> CreditAsync(
-        OcpiContext context, Charge charge, ReceivedObject cdr, CancellationToken ct)
+        OcpiContext context, FeeCredits credits, Charge charge, ReceivedObject cdr)
     {
         // A card that was authorized in real time would have opened its reservation.
         if (charge is { Reference: not null, LegKey: null })
@@ -51,35 +50,24 @@ internal static class NoShowFees
         TimeWindow near = new(start, new Timestamp(start.UnixMs + state.Rules.LeadMs + 1));
         state = context.Ledger.Archive.FindAt(state, charge.Evse, near).View;
         state = context.Ledger.Archive.Include(state, charge.LegKey?.Leg.Trip);
+        state = context.Ledger.Archive.IncludePastFees(state, charge.Evse.Company, near);
         foreach (BrokenLeg fee in Find(state, charge, start))
         {
-            string key = $"{Problem} {fee.Leg}";
-            CreditCdr credit = NoShowPolicy.CreateCredit(state, fee.Leg)!;
-            SubmitResult? result = state.Edition.CorrectsCharges
-                ? await context.Submitter.SubmitAsync(key, credit, ct)
-                : null;
-            context.Submitter.Forget(key);
-            if (result is { Outcome: null, End.HasFailed: false }
-                or { Outcome.Reason.Code: ReasonCode.PeriodStillNetted })
+            if (state.Edition.CorrectsCharges)
             {
-                mustRetry = true;
+                await credits.AddAsync(state, fee.Leg);
+                continue;
             }
-            else if (result?.Outcome?.IsApplied != true && Stands(context.Ledger, fee.Leg))
+
+            await context.Problems.RaiseAsync(new OcpiProblem(
+                cdr.Connection, Problem, cdr.Name,
+                $"It shows that reservation {fee.Leg} was used. Ask {fee.Home} to dispute the "
+                + $"no-show fee of {fee.Penalty}, and then credit it.")
             {
-                await context.Problems.RaiseAsync(new OcpiProblem(
-                    cdr.Connection, Problem, cdr.Name,
-                    $"It shows that reservation {fee.Leg} was used. Refund the no-show fee of "
-                    + $"{fee.Penalty} with 'tomada company credit-cdr'.")
-                {
-                    IsAboutMoney = true,
-                });
-            }
+                IsAboutMoney = true,
+            });
         }
 
         return mustRetry ? Waiting : null;
     }
-
-    /// <summary>The session's own worker may have credited the fee meanwhile.</summary>
-    private static bool Stands(HandlerLedger ledger, LegId id) =>
-        NoShowPolicy.CreateCredit(ledger.StateWith(id), id) is not null;
 }

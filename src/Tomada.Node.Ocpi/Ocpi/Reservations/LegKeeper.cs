@@ -66,7 +66,7 @@ internal sealed class LegKeeper(
         if (leg is null || !IsKept(state, leg))
         {
             await _lock.ReleaseAsync(null, usedAt);
-            return await TrySettleAsync(ct) ? null : CheckEvery;
+            return await TrySettleAsync() ? null : CheckEvery;
         }
 
         Trip trip = state.Trips[id.Trip];
@@ -177,7 +177,7 @@ internal sealed class LegKeeper(
 
     /// <summary>Credits the ended leg's fee if it is not due. Returns true when nothing is left.
     /// </summary>
-    private async Task<bool> TrySettleAsync(CancellationToken ct)
+    private async Task<bool> TrySettleAsync()
     {
         if ((_watch ?? context.Database.Read(db => KeptLegRows.FindWatch(db, id))) is not { } watch)
         {
@@ -191,10 +191,9 @@ internal sealed class LegKeeper(
 
         LedgerState state = context.Ledger.StateWith(id);
         IEnumerable<CpoSession> sessions = charging.Holders.ListPossible(context.Ledger, id);
-        if (NoShowPolicy.FindCredit(state, id, watch, sessions) is { } credit)
+        if (NoShowPolicy.FindCredit(state, id, watch, sessions) is not null)
         {
-            await SubmitAsync(credit, ct);
-            return false;
+            await charging.Fees.AddAsync(state, id);
         }
 
         await context.Database.WriteAsync(db => KeptLegRows.DeleteWatch(db, id));

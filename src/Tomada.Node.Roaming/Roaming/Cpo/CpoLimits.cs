@@ -86,8 +86,18 @@ internal static class CpoLimits
     /// </summary>
     public static TimeSpan LostSessionsAskedFor { get; } = TimeSpan.FromDays(7);
 
-    /// <summary>How long after a restore a CPO credits the no-show fees of the lost time.</summary>
-    public static TimeSpan LostFeesCreditedFor { get; } = TimeSpan.FromDays(30);
+    /// <summary>Most credits of no-show fees that are submitted at once. Others wait.</summary>
+    public const int FeeCreditsMax = 32;
+
+    /// <summary>How long the credit of a no-show fee may take before staff see it.</summary>
+    public static TimeSpan FeeCreditDelayMax { get; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>Most such fees that staff see at once. The oldest come first.</summary>
+    public const int FeesReportedMax = 20;
+
+    /// <summary>How long after a loss of data a CPO waits for missing parts of its history, which
+    /// may contain no-show fees of the lost time.</summary>
+    public static TimeSpan LostFeesSoughtFor { get; } = TimeSpan.FromDays(100);
 
     /// <summary>How many days before a restore it searches the archive for those fees.</summary>
     public const int LostFeeDaysMax = 100;

@@ -57,9 +57,10 @@ internal sealed class CpoService
         Reports = new ReportIntake(ledger, wall, Store, _book, pricing);
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
+        Fees = new FeeCredits(ledger, Store, wall);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers,
-            new LateHolders(ledger, submitter, _book));
+            new LateHolders(ledger, Fees));
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
         Review = new SessionReview(ledger, _book, pricing, cards, checks, _billing);
         calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));
@@ -103,6 +104,8 @@ internal sealed class CpoService
 
     public HolderIndex Holders => _book.Holders;
 
+    public FeeCredits Fees { get; }
+
     /// <summary>Sends the commands for all other EVSEs to the company's stations.</summary>
     public void AttachStations(ICpoStations stations) => _stations.Stations = stations;
 
@@ -127,6 +130,7 @@ internal sealed class CpoService
 
         HashSet<Digest> old = restoredAt is null ? [] : [.. ListUnbooked().Select(x => x.Id)];
         tasks.Add(Worker.Loop("CPO database", WriteAsync));
+        tasks.Add(Fees.CreateWorker());
         tasks.Add(new Worker("CPO pruning", async _ => Due.In(
             await Task.Run(
                 () => Store.Prune(_ledger.State().TimeLessOutages(_ledger.Now())),
@@ -147,20 +151,8 @@ internal sealed class CpoService
     }
 
     /// <summary>Adds a worker for each loss of data that may have left no-show fees.</summary>
-    public void CreditLostFees(Supervisor tasks, Storage.RestoreRecord? restore, long? emptyAtMs)
-    {
-        if (restore is { IsComplete: false })
-        {
-            tasks.Add(new LostFees(_ledger, Wall, restore.DataAt, restore.At).CreateWorker());
-        }
-
-        LedgerState state = _ledger.State();
-        if (emptyAtMs is { } ms && state.MayPrecede(state.Genesis.Draft.Time, ms))
-        {
-            DateTimeOffset at = DateTimeOffset.FromUnixTimeMilliseconds(ms);
-            tasks.Add(new LostFees(_ledger, Wall, null, at).CreateWorker());
-        }
-    }
+    public void CreditLostFees(Supervisor tasks, NodeStore store) => store.LostTimes.List().ForEach(
+        each => tasks.Add(new LostFees(_ledger, Wall, Fees, store, each).CreateWorker()));
 
     private async Task<OrderResult> UnlockAsync(
         CompanyId home, UnlockCall call, CancellationToken ct)

@@ -36,8 +36,9 @@ internal readonly record struct ActiveSince(Timestamp Ledger, long WallMs);
 internal sealed record RecordedDay(int Day, long Sessions, long EnergyWh, Money? Revenue);
 
 /// <summary>
-/// Stores sessions, unused authorizations and pinned tariffs in the node's database. Writes keep
-/// their order, and many share one sync. Each task completes when its write is on disk.
+/// Stores sessions, unused authorizations, pinned tariffs and fees to credit in the node's
+/// database. Writes keep their order, and many share one sync. Each task completes when its write
+/// is on disk.
 /// </summary>
 internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 {
@@ -45,6 +46,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private const string Grants = "cpo_grants";
     private const string Tariffs = "cpo_tariffs";
     private const string Standing = "cpo_standing";
+    private const string Fees = "cpo_fees";
 
     private readonly UnsavedProgress<Digest, CpoSession> _unsaved =
         new(CpoLimits.ProgressSaveInterval);
@@ -104,6 +106,10 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         CREATE INDEX cpo_sessions_own ON cpo_sessions (recorded_day)
             WHERE recorded_day IS NOT NULL AND currency != '';
         """,
+        """
+        CREATE TABLE cpo_fees (
+            id TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+        """,
     ])
     {
         LargeTables = [Sessions],
@@ -162,6 +168,21 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
                 id, $"{voucher.Home}", voucher.Total.Currency.Code, from.UnixMs,
                 voucher.Until.UnixMs, keepUntil.UnixMs, bytes, RowHash.Of(Standing, id, bytes));
         });
+
+    /// <summary>Stores a no-show fee that must be credited.</summary>
+    public Task SaveAsync(BrokenLeg fee) => EnqueueAsync(connection =>
+    {
+        string id = fee.Leg.ToString();
+        byte[] bytes = BrokenLeg.Codec.Encode(fee);
+        connection.Execute(
+            "INSERT OR IGNORE INTO cpo_fees VALUES (?1, ?2, ?3)",
+            id, bytes, RowHash.Of(Fees, id, bytes));
+    });
+
+    public Task RemoveFeeAsync(LegId leg) => EnqueueAsync(
+        connection => connection.Execute("DELETE FROM cpo_fees WHERE id = ?1", leg.ToString()));
+
+    public List<BrokenLeg> ListFees() => Read(Fees, BrokenLeg.Codec, "TRUE");
 
     /// <summary>Finds the newest standing voucher that was known and valid at a time.</summary>
     public SignedStanding? FindStanding(CompanyId home, Currency currency, Timestamp at) => Read(

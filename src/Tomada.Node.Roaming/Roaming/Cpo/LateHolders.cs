@@ -6,13 +6,13 @@ using Tomada.Primitives;
 namespace Tomada.Node.Roaming.Cpo;
 
 /// <summary>
-/// Credits the no-show fees that an ad hoc session disproves, if its station was offline and the
+/// Finds the no-show fees that an ad hoc session disproves, if its station was offline and the
 /// leg's watch has ended without it.
 /// </summary>
-internal sealed class LateHolders(HandlerLedger ledger, LedgerSubmitter submitter, SessionBook book)
+internal sealed class LateHolders(HandlerLedger ledger, FeeCredits credits)
 {
     /// <returns>False if it must be tried again.</returns>
-    public async Task<bool> CreditAsync(CpoSession session, CancellationToken ct)
+    public async Task<bool> CreditAsync(CpoSession session)
     {
         if (session.Grant is not ({ IsLate: true } or { Alias: { } } or { InPlaceOf: { } }))
         {
@@ -31,33 +31,15 @@ internal sealed class LateHolders(HandlerLedger ledger, LedgerSubmitter submitte
             {
                 state = ledger.Archive.FindAt(state, evse, near).View;
             }
+
+            state = ledger.Archive.IncludePastFees(state, ledger.Self, near);
         }
 
         foreach (LegId leg in NoShowPolicy.ListDisproved(state, session, location))
         {
-            string key = $"credit {leg}";
-            SubmitResult result =
-                await submitter.SubmitAsync(key, NoShowPolicy.CreateCredit(state, leg)!, ct);
-            if (result.End is { Outcome: null, HasFailed: false }
-                or { Outcome.Reason.Code: ReasonCode.PeriodStillNetted })
-            {
-                isDone = false;
-            }
-            else if (result.End.Outcome?.IsApplied != true)
-            {
-                await NotifyAsync(session, leg);
-            }
+            await credits.AddAsync(state, leg);
         }
 
         return isDone;
-    }
-
-    private async Task NotifyAsync(CpoSession session, LegId leg)
-    {
-        // Another worker may have credited the fee meanwhile.
-        if (NoShowPolicy.CreateCredit(ledger.StateWith(leg), leg) is not null)
-        {
-            await book.ApplyAsync(session.Id, _ => new CpoEvent.CreditRejected(leg));
-        }
     }
 }

@@ -2,87 +2,121 @@ using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
 
 /// <summary>
-/// After a loss of data, credits the no-show fees of the lost time. The node has no watch of a leg
-/// that was reserved after its backup, and that ended before it returned.
+/// Finds the no-show fees of a lost time. The node has no watch of a leg that was reserved after
+/// its backup, and a watch does not find a fee that has left the ledger.
 /// </summary>
-/// <param name="ledger">The ledger.</param>
-/// <param name="wall">The wall clock.</param>
-/// <param name="dataAt">The time of the backup; null if the node started from its keys.</param>
-/// <param name="restoredAt">The end of the lost time.</param>
 internal sealed class LostFees(
-    HandlerLedger ledger, TimeProvider wall, DateTimeOffset? dataAt, DateTimeOffset restoredAt)
+    HandlerLedger ledger, TimeProvider wall, FeeCredits credits, NodeStore store, LostTime time)
 {
-    private readonly LedgerSubmitter _submitter = new(ledger);
-    private readonly HashSet<LegId> _due = [];
-    private bool _hasAll;
+    private readonly long _untilMs = time.UntilMs ?? wall.GetUtcNow().ToUnixTimeMilliseconds();
+    private bool _isEndStored = time.UntilMs is not null;
 
-    public Worker CreateWorker() =>
-        new("lost fees", StepAsync) { Retry = new(CpoLimits.RetryMin, CpoLimits.RetryMax) };
+    public Worker CreateWorker() => new($"lost fees {time.Id}", StepAsync)
+    {
+        Retry = new(CpoLimits.RetryMin, CpoLimits.RetryMax),
+    };
 
     private async Task<Due> StepAsync(CancellationToken ct)
     {
-        if (wall.GetUtcNow() - restoredAt > CpoLimits.LostFeesCreditedFor)
-        {
-            return Due.Done;
-        }
-
         LedgerState state = ledger.State();
+        if (time.IsOcpiOnly && store.Holds.IsHeld(HoldKind.File, Databases.Ocpi.FileName))
+        {
+            // The operator may still restore the file, which shortens the lost time.
+            return Due.In(CpoLimits.RetryMax);
+        }
+
+        if (!state.MayPrecede(state.Genesis.Draft.Time, time.AtMs))
+        {
+            return Finish();
+        }
+
         TimeWindow lost = new(
-            dataAt is { } at ? ToLedger(state, at) : default, ToLedger(state, restoredAt));
-        if (_due.Count == 0 && !_hasAll)
+            time.DataAtMs is { } ms ? state.Clock.ToLedger(new(ms)) : time.TipAt ?? default,
+            state.Clock.ToLedger(new(_untilMs)));
+        if (state.Time < lost.Until)
         {
-            if (MayBookMore(state, lost))
-            {
-                return Due.In(CpoLimits.RetryMax);
-            }
-
-            _hasAll = !ledger.Archive.HasGaps(state);
-            _due.UnionWith(ListDue(state, lost));
+            // A node that stops before it has caught up has still not seen the open legs.
+            return Due.In(CpoLimits.RetryMax);
         }
 
-        foreach (LegId leg in _due.ToArray())
+        if (!_isEndStored)
         {
-            if (NoShowPolicy.FindLostCredit(ledger.StateWith(leg), leg, lost) is { } credit)
-            {
-                await _submitter.SubmitAsync($"credit {leg}", credit, ct);
-            }
-            else
-            {
-                _due.Remove(leg);
-            }
+            store.LostTimes.Save(time with { UntilMs = _untilMs });
+            _isEndStored = true;
         }
 
-        if (_due.Count > 0)
+        if (HasOpenLeg(state, lost))
         {
             return Due.In(CpoLimits.RetryMax);
         }
 
-        return _hasAll ? Due.Done : Due.In(CpoLimits.ArchiveWait);
+        bool hasGaps = ledger.Archive.HasGaps(state);
+        foreach (LegId leg in ListFees(state, lost).Distinct())
+        {
+            LedgerState view = ledger.Archive.Include(state, leg.Trip);
+            if (NoShowPolicy.FindLostCredit(view, leg, lost) is not null && IsAffected(view, leg))
+            {
+                await credits.AddAsync(view, leg);
+            }
+        }
+
+        if (lost.From != default)
+        {
+            hasGaps |= ledger.Archive.MayLackPastFees(state, lost.From);
+            await AddPastAsync(state, lost);
+        }
+
+        TimeSpan waited = wall.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(_untilMs);
+        return hasGaps && waited < CpoLimits.LostFeesSoughtFor
+            ? Due.In(CpoLimits.ArchiveWait)
+            : Finish();
     }
 
-    private static Timestamp ToLedger(LedgerState state, DateTimeOffset at) =>
-        state.Clock.ToLedger(new(at.ToUnixTimeMilliseconds()));
+    /// <summary>No watch can decide about these fees any more, so none of them is certain.
+    /// </summary>
+    private async Task AddPastAsync(LedgerState state, TimeWindow lost)
+    {
+        Timestamp from = new(lost.From.UnixMs - state.Rules.SessionGraceMs);
+        LedgerState view =
+            ledger.Archive.IncludePastFees(state, ledger.Self, lost with { From = from });
+        foreach (LegId leg in NoShowPolicy.ListPastLost(state, view, ledger.Self, lost))
+        {
+            if (IsAffected(view, leg))
+            {
+                await credits.AddAsync(view, leg);
+            }
+        }
+    }
 
-    /// <summary>Returns whether the node is still behind, or a leg of that time is open.</summary>
-    private bool MayBookMore(LedgerState state, TimeWindow lost) =>
-        state.Time < lost.Until
-        || state.Trips.Values.SelectMany(trip => trip.Legs).Any(leg =>
+    private Due Finish()
+    {
+        store.LostTimes.Remove(time);
+        return Due.Done;
+    }
+
+    private bool IsAffected(LedgerState state, LegId leg) => !time.IsOcpiOnly
+        || state.Evses.GetValueOrDefault(state.FindLeg(leg)!.Request.Evse)?.Published.IsAtBackend
+            == true;
+
+    private bool HasOpenLeg(LedgerState state, TimeWindow lost) =>
+        state.Trips.Values.SelectMany(trip => trip.Legs).Any(leg =>
             leg.Owner == ledger.Self && leg.State == LegState.Confirmed
             && leg.Request.Window.From < lost.Until);
 
-    private IEnumerable<LegId> ListDue(LedgerState state, TimeWindow lost)
+    private IEnumerable<LegId> ListFees(LedgerState state, TimeWindow lost)
     {
         IEnumerable<BrokenLeg> archived = state.Evses.Keys
             .Where(evse => evse.Company == ledger.Self)
             .SelectMany(evse => ListArchived(state, evse, lost));
         return state.Of(Tables.BrokenLegs).Values.Concat(archived)
-            .Where(fee => fee.Owner == ledger.Self).Select(fee => fee.Leg)
-            .Where(leg => NoShowPolicy.FindLostCredit(ledger.StateWith(leg), leg, lost) != null);
+            .Where(fee => fee.Owner == ledger.Self).Select(fee => fee.Leg);
     }
 
     /// <summary>One search returns only some records, so each day gets its own.</summary>

@@ -124,14 +124,6 @@ internal sealed class SessionReview(
                 return new(session, "it does not need review", "A sessão não precisa de revisão.");
             }
 
-            if (cause is not (null or HoldCode.FeeNotCredited)
-                && session.HasCause(HoldCode.FeeNotCredited))
-            {
-                return new(
-                    session, "it also has a no-show fee to credit, so decide it separately",
-                    "A sessão também tem uma taxa a estornar. Decida-a separadamente.");
-            }
-
             (Cdr? cdr, bool isLive) =
                 BillingPolicy.FindCdr(ledger.StateWith(session.LedgerId), session);
             CpoSession dismissed = session.Apply(new CpoEvent.StaffDismissed(isLive ? cdr : null));

@@ -348,7 +348,7 @@ internal sealed class SessionWorker(
         }
 
         // A session that is too late to bill still shows that its driver came.
-        if (!await holders.CreditAsync(known, ct))
+        if (!await holders.CreditAsync(known))
         {
             return false;
         }

@@ -1,3 +1,4 @@
+using Tomada.Node.Agreements;
 using Tomada.Node.Chain;
 using Tomada.Node.Chargers;
 using Tomada.Node.Common;
@@ -24,6 +25,7 @@ internal sealed class CpoFeature(
     CardService cards,
     SignedValueService signed,
     EmspService emsp,
+    CreditIssuer credits,
     HealthSources health,
     Supervisor tasks,
     ILogger<DeviceHandlers> logger) : NodeFeature<CpoService>
@@ -49,15 +51,17 @@ internal sealed class CpoFeature(
             UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync,
         };
         emsp.Plans.FindOwn = service.Store.FindByGrant;
+        service.Fees.FindBalance = leg => credits.FindBalance(service.History, leg);
         if (restoredAt is not null)
         {
             await emsp.Outside.BackdateAsync(service.ListUnbooked(), store.Holds.Restore!.DataAt);
         }
 
         service.AddWorkers(tasks, restoredAt);
-        service.CreditLostFees(tasks, store.Holds.Restore, store.Holds.EmptyAtMs);
+        service.CreditLostFees(tasks, store);
         health.Add(settings.CheckGateway);
         health.Add(service.InReview.CheckHealth);
+        health.Add(service.Fees.CheckHealth);
         return service;
     }
 }

@@ -52,9 +52,11 @@ internal sealed partial class DataCheckFeature(
     }
 
     /// <summary>Checks the databases, and applies the holds. It can be repeated.</summary>
+    /// <remarks><paramref name="ocpiAt"/> is the time of the backup that has replaced the OCPI
+    /// bridge's database, if one has.</remarks>
     internal static List<LostFile> Run(
         NodeStore store, bool setsAside, DateTimeOffset now, bool isFirstOfPair = false,
-        bool isCopied = false)
+        bool isCopied = false, DateTimeOffset? ocpiAt = null)
     {
         try
         {
@@ -71,7 +73,8 @@ internal sealed partial class DataCheckFeature(
                 lost.Add(new(StoreFile.Name, "may be older than the copy that it has taken over"));
             }
 
-            Suspend(store, lost, now);
+            Suspend(store, lost, now, ocpiAt);
+            store.LostTimes.AddLongOutage(now);
             if (lost.Count > 0)
             {
                 HistoryRecord.Restart(store, isCopied);
@@ -105,7 +108,8 @@ internal sealed partial class DataCheckFeature(
         && store.ReadMeta(RecoveryStore.RestoredKey) is null
         && store.Read(Revision.Of) != 0;
 
-    private static void Suspend(NodeStore store, List<LostFile> lost, DateTimeOffset now)
+    private static void Suspend(
+        NodeStore store, List<LostFile> lost, DateTimeOffset now, DateTimeOffset? ocpiAt)
     {
         if (store.ReadMeta(MetaRecord.GenesisKey) is null)
         {
@@ -130,7 +134,17 @@ internal sealed partial class DataCheckFeature(
             RestoredNumbers.Skip(Path.Combine(store.DataDirectory, GatewayDatabase.Folder), now);
         }
 
+        if (lost.Exists(each => each.Name == Databases.Ocpi.FileName))
+        {
+            store.LostTimes.AddOcpi(now, ocpiAt);
+        }
+
         RestoreRecord record = new(now, DataAt: now, IsComplete: false);
+        if (lost.Exists(each => each.Name == StoreFile.Name))
+        {
+            store.LostTimes.Add(record);
+        }
+
         LocalRestore.Record(store.DataDirectory, store.Database, record, holds);
         StaffRestore.Suspend(store.DataDirectory);
         store.Holds.Reload();

@@ -41,8 +41,8 @@ export const t = texts({
   ],
   'kind.no-show-fee': ['No-show fees of drivers who charged', 'Taxas de ausência de quem recarregou'],
   'advice.no-show-fee': [
-    'The session’s CDR came after the fee, and the node could not credit it. Refund the fee.',
-    'O CDR da sessão chegou depois da taxa, e o nó não conseguiu estorná-la. Devolva a taxa.',
+    'The session’s CDR came after the fee. Lower the fee to zero, or ask the eMSP to dispute it.',
+    'O CDR da sessão chegou depois da taxa. Reduza a taxa a zero ou peça ao eMSP que a conteste.',
   ],
   'kind.not-stopped': ['Sessions that did not stop', 'Sessões que não foram encerradas'],
   'advice.not-stopped': [

@@ -28,7 +28,8 @@
   );
   const row = $derived(detail.data?.session);
   const owed = $derived(row && asOwed(row).amount);
-  const mayLower = $derived((facts.rules?.rules.edition ?? 1) >= 4 && !!detail.data?.cdr
+  const mayLower = $derived((facts.rules?.rules.edition ?? 1) >= 4
+    && (!!detail.data?.cdr || row?.kind === 'NO_SHOW')
     && row?.cpo === facts.signIn.company && ['ACCEPTED', 'SETTLED', 'CREDITED'].includes(row.state));
   const explorer = $derived(facts.signIn.explorer);
 </script>

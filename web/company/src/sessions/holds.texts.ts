@@ -147,12 +147,6 @@ export const t = texts({
     'O backend fez o estorno tarde demais para revogar o CDR {id}. Reduza essa cobrança a zero, '
     + 'para que {company} reembolse o motorista.',
   ],
-  'cause.fee-not-credited': [
-    'The node could not credit no-show fee {id}. Lower that charge to zero, so that {company} '
-    + 'refunds its driver.',
-    'O nó não conseguiu estornar a taxa de não comparecimento {id}. Reduza essa cobrança a zero, '
-    + 'para que {company} reembolse o motorista.',
-  ],
   'cause.late-report': [
     'The charging station reported {energyWh} after staff had closed the session.',
     'A estação informou {energyWh} depois que a equipe fechou a sessão.',

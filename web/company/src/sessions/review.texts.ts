@@ -83,7 +83,6 @@ export const t = texts({
   'name.report-delayed': ['Not on the ledger yet', 'Ainda não registrada na rede'],
   'name.billed-at-cap': ['Billed at the authorized amount', 'Faturada pelo valor autorizado'],
   'name.certain-energy-billed': ['Only certain energy billed', 'Só a energia comprovada foi faturada'],
-  'name.fee-not-credited': ['No-show fee not credited', 'Taxa não estornada'],
   'name.credit-too-late': ['Credit came too late', 'Estorno fora do prazo'],
   'name.late-report': ['Late report from the station', 'Dados atrasados da estação'],
   'name.late-cdr-energy': ['Late CDR with other energy', 'CDR atrasado com outra energia'],

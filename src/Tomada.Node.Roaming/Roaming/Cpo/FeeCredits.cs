@@ -1,0 +1,137 @@
+using System.Collections.Concurrent;
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>
+/// Credits the no-show fees that are not due. A fee stays stored until nothing of it is owed, and
+/// staff are notified if that takes long. Thread-safe.
+/// </summary>
+internal sealed class FeeCredits
+{
+    private readonly HandlerLedger _ledger;
+    private readonly CpoStore _store;
+    private readonly TimeProvider _wall;
+    private readonly LedgerSubmitter _submitter;
+    private readonly ConcurrentDictionary<LegId, Waiting> _fees = [];
+    private readonly Wakeup _wakeup = new();
+
+    public FeeCredits(HandlerLedger ledger, CpoStore store, TimeProvider wall)
+    {
+        (_ledger, _store, _wall, _submitter) = (ledger, store, wall, new(ledger));
+        store.ListFees().ForEach(Keep);
+    }
+
+    /// <summary>Returns what is left of a fee after the credits in the history, including those
+    /// outside the ledger. It returns null if the history lacks the fee.</summary>
+    public Func<LegId, Money?> FindBalance { get; set; } = _ => null;
+
+    /// <summary>Adds a fee that the state has. It is on disk when the task completes.</summary>
+    public async Task AddAsync(LedgerState state, LegId leg)
+    {
+        if (_fees.ContainsKey(leg))
+        {
+            return;
+        }
+
+        BrokenLeg fee = state.Of(Tables.BrokenLegs)[leg];
+        await _store.SaveAsync(fee);
+        Keep(fee);
+        _wakeup.Set();
+    }
+
+    /// <summary>Adds a fee without waiting. Returns whether it is on disk yet.</summary>
+    public bool TryAdd(LedgerState state, LegId leg) =>
+        AddAsync(state, leg).IsCompletedSuccessfully;
+
+    public Worker CreateWorker() => new("fee credits", StepAsync)
+    {
+        Wakeup = _wakeup,
+        Retry = new(CpoLimits.RetryMin, CpoLimits.RetryMax),
+    };
+
+    public IEnumerable<HealthFinding> CheckHealth() => _fees.Values
+        .Where(each => _wall.GetElapsedTime(each.Since) >= CpoLimits.FeeCreditDelayMax)
+        .OrderBy(each => (each.Fee.At, each.Fee.Leg))
+        .Take(CpoLimits.FeesReportedMax)
+        .Select(Describe);
+
+    private static HealthFinding Describe(Waiting waiting)
+    {
+        BrokenLeg fee = waiting.Fee;
+        return new(
+            HealthCodes.RebateOpen, $"{fee.Leg}",
+            $"{fee.Home} does not owe a no-show fee of {waiting.Owed}, but the node cannot credit "
+            + $"it: {waiting.Why.TrimEnd('.')}. Run 'tomada company credit-cdr {fee.Leg} --to 0'.")
+        {
+            Duty = new("creditFee", $"sessions/{fee.Leg}", fee.Home, waiting.Owed),
+        };
+    }
+
+    private void Keep(BrokenLeg fee) =>
+        _fees.TryAdd(fee.Leg, new(fee, fee.Penalty, _wall.GetTimestamp()));
+
+    private async Task<Due> StepAsync(CancellationToken ct)
+    {
+        foreach (Waiting[] batch in
+            _fees.Values.OrderBy(each => each.Fee.Leg).Chunk(CpoLimits.FeeCreditsMax))
+        {
+            await Task.WhenAll(batch.Select(each => SettleAsync(each, ct)));
+        }
+
+        return _fees.IsEmpty ? Due.WhenWoken : Due.In(CpoLimits.RetryMax);
+    }
+
+    private async Task SettleAsync(Waiting waiting, CancellationToken ct)
+    {
+        BrokenLeg fee = waiting.Fee;
+        if (await CreditAsync(fee, ct) is { } why && FindOwed(fee) is { Amount: > 0 } owed)
+        {
+            _fees[fee.Leg] = waiting with { Owed = owed, Why = why };
+            return;
+        }
+
+        await _store.RemoveFeeAsync(fee.Leg);
+        _fees.TryRemove(fee.Leg, out _);
+    }
+
+    /// <summary>Returns why the ledger has not credited a fee, or null if it has.</summary>
+    private async Task<string?> CreditAsync(BrokenLeg fee, CancellationToken ct)
+    {
+        if (_ledger.Archive.TryInclude(_ledger.State(), fee.Leg.Trip) is not { } state)
+        {
+            return "it is in a part of the archive that this node has not fetched";
+        }
+
+        if (!state.Of(Tables.BrokenLegs).ContainsKey(fee.Leg))
+        {
+            // After a restore, the ledger can be behind the stored fees.
+            return state.Time <= fee.At ? "this node is behind" : "it has left the ledger";
+        }
+
+        if (NoShowPolicy.CreateCredit(state, fee.Leg) is not { } credit)
+        {
+            return null;
+        }
+
+        Submission end = (await _submitter.SubmitAsync($"credit {fee.Leg}", credit, ct)).End;
+        return end.Outcome?.IsApplied == true ? null : end.Why ?? "the ledger rejects the credit";
+    }
+
+    /// <summary>Nobody can lower a fee that the history lacks, so its notice ends by itself.
+    /// </summary>
+    private Money? FindOwed(BrokenLeg fee) => FindBalance(fee.Leg)
+        ?? (_ledger.State().Time.Since(fee.At) < CpoLimits.Retention ? fee.Penalty : null);
+
+    /// <param name="Fee">The fee.</param>
+    /// <param name="Owed">What is left of it.</param>
+    /// <param name="Since">When this process learned of it, as a timestamp of the clock.</param>
+    /// <param name="Why">Why the last attempt did not credit it.</param>
+    private sealed record Waiting(
+        BrokenLeg Fee, Money Owed, long Since, string Why = "its credit has not reached a block");
+}
