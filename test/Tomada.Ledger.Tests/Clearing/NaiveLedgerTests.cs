@@ -70,7 +70,7 @@ public sealed class NaiveLedgerTests
                 Assert.Equal(2, world.State.Periods[1].Payments.Length);
                 AssertSame(world);
                 AssertFewPayments(world);
-                AssertReplays(world, deeds[0].Size % world.Blocks.Count);
+                AssertReplays(world, 1 + (deeds[0].Size % world.Blocks.Count));
             },
             iter: 12);
 
@@ -173,8 +173,7 @@ public sealed class NaiveLedgerTests
             state = again!.After;
         }
 
-        Assert.Equal(
-            blocks == 0 ? [] : NetsOf(world.Blocks[blocks - 1].After), NetsOf(state));
+        Assert.Equal(NetsOf(world.Blocks[blocks - 1].After), NetsOf(state));
     }
 
     private static IEnumerable<(CompanyId Company, Currency Currency, long Net)> NetsOf(
