@@ -1,5 +1,6 @@
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
+using Tomada.Primitives;
 
 namespace Tomada.Demo.Trips;
 
@@ -60,12 +61,15 @@ internal sealed class EnglishStory : IStoryLanguage
         { Break: { } broken } => $"{stop.Owner} could not honor it because {Why(broken.Reason)}, "
             + (broken.Penalty.Amount == 0 ? "and owes no penalty."
                 : $"and owes {broken.Penalty} as a penalty."),
+        { Missed.Penalty.Amount: 0, Credit: not null } => "it was not used, at no cost.",
         { Missed: { } fee } => $"the driver did not show up, which costs {fee.Penalty}.",
         { State: LegState.Unused } => "the driver did not show up, at no cost.",
         { State: LegState.Canceled } => "canceled in time, at no cost.",
         { State: LegState.Replaced } => "replaced by a later trip, at no cost.",
         _ => $"confirmed, for at most {stop.PriceCap}.",
     };
+
+    public string Credited(Money credit) => $"That is after a credit of {credit}.";
 
     public string Nothing(bool isOver) =>
         isOver ? "Nobody owes anything." : "Nobody owes anything so far.";

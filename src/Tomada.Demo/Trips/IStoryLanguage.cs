@@ -1,3 +1,5 @@
+using Tomada.Primitives;
+
 namespace Tomada.Demo.Trips;
 
 /// <summary>The sentences of a trip's story in one language. Times are preformatted.</summary>
@@ -41,6 +43,8 @@ internal interface IStoryLanguage
     /// <param name="stop">The stop.</param>
     /// <param name="charged">The charging times; null if the car did not charge.</param>
     string Outcome(StopFacts stop, string? charged);
+
+    string Credited(Money credit);
 
     string Nothing(bool isOver);
 

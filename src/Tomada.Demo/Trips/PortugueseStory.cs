@@ -1,5 +1,6 @@
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
+using Tomada.Primitives;
 
 namespace Tomada.Demo.Trips;
 
@@ -62,12 +63,15 @@ internal sealed class PortugueseStory : IStoryLanguage
             $"{stop.Owner} não cumpriu a reserva porque {Why(broken.Reason)}, "
             + (broken.Penalty.Amount == 0 ? "e não deve multa."
                 : $"e deve {broken.Penalty} de multa."),
+        { Missed.Penalty.Amount: 0, Credit: not null } => "não foi usada, sem custo.",
         { Missed: { } fee } => $"o motorista não compareceu, o que custa {fee.Penalty}.",
         { State: LegState.Unused } => "o motorista não compareceu, sem custo.",
         { State: LegState.Canceled } => "cancelada a tempo, sem custo.",
         { State: LegState.Replaced } => "substituída por uma viagem posterior, sem custo.",
         _ => $"confirmada, por no máximo {stop.PriceCap}.",
     };
+
+    public string Credited(Money credit) => $"Isso já considera um estorno de {credit}.";
 
     public string Nothing(bool isOver) =>
         isOver ? "Ninguém deve nada." : "Ninguém deve nada até agora.";

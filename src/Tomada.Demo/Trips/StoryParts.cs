@@ -46,6 +46,11 @@ internal sealed class StoryParts(PublicClient node)
         BreakFacts? notKept = state is LegState.Broken or LegState.Unused
             ? await BreakAsync(new LegId(trip, leg.Number), askedAt, stop)
             : null;
+        if (notKept is not null && leg.Fee?.Remaining is { } remaining)
+        {
+            notKept = notKept with { Penalty = remaining };
+        }
+
         return new StopFacts(
             leg.Number,
             site is null ? leg.Evse.ToString() : PlaceOf(site),
@@ -61,6 +66,9 @@ internal sealed class StoryParts(PublicClient node)
             Charge = leg.Session is null ? null : await ChargeAsync(leg.Session, leg.Cdr, stop),
             Break = state == LegState.Broken ? notKept : null,
             Missed = state == LegState.Unused ? notKept : null,
+            Credit = leg.Cdr is { } cdr
+                ? cdr.Total - cdr.Remaining
+                : leg.Fee?.Total - leg.Fee?.Remaining,
         };
     }
 
@@ -92,7 +100,8 @@ internal sealed class StoryParts(PublicClient node)
         }
 
         return new ChargeFacts(
-            session.StartedAt, session.EndedAt, session.EnergyWh, cdr?.Total, period);
+            session.StartedAt, session.EndedAt, session.EnergyWh, cdr?.Remaining ?? cdr?.Total,
+            period);
     }
 
     private async Task<BreakFacts?> BreakAsync(

@@ -88,6 +88,9 @@ public sealed record StopFacts(
     /// <summary>What the driver's company owes because nobody came; null when nothing.</summary>
     public BreakFacts? Missed { get; init; }
 
+    /// <summary>What credits have taken off its price, fee or penalty; null without any.</summary>
+    public Money? Credit { get; init; }
+
     /// <summary>What is paid for the stop; null when nothing is.</summary>
     public Money? Price => Charge?.Price ?? Missed?.Penalty;
 }

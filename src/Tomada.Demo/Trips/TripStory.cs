@@ -90,7 +90,10 @@ public sealed record TripStory(ImmutableArray<string> Lines, ImmutableArray<Trip
         string instead = stop is { ReplacedBy: not null, State: not LegState.Replaced }
             ? $" {words.Replaced}"
             : "";
-        return trip.WasPromised ? $"{what}: {words.Outcome(stop, charged)}{instead}" : $"{what}.";
+        string credit = stop.Credit is { Amount: > 0 } amount ? $" {words.Credited(amount)}" : "";
+        return trip.WasPromised
+            ? $"{what}: {words.Outcome(stop, charged)}{credit}{instead}"
+            : $"{what}.";
     }
 
     /// <summary>Describes the total and its settlement.</summary>
@@ -118,7 +121,9 @@ public sealed record TripStory(ImmutableArray<string> Lines, ImmutableArray<Trip
             .. stops.Select(stop => stop.Break ?? stop.Missed).OfType<BreakFacts>()
                 .Where(each => each.Penalty.Amount != 0).Select(each => each.Netted),
         ];
-        if (netted.Length > 0)
+
+        // The facts do not say which period nets a credit.
+        if (netted.Length > 0 && !stops.Any(stop => stop.Credit?.Amount > 0))
         {
             yield return words.Settled(
                 [.. netted.OfType<PeriodFacts>().Distinct().OrderBy(each => each.Number)],

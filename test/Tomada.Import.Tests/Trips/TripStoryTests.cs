@@ -66,6 +66,20 @@ public sealed class TripStoryTests
         })),
         StringComparison.Ordinal);
 
+    [Theory]
+    [InlineData(0, "it was not used, at no cost. That is after a credit of 8.00 BRL.\n"
+        + "Nobody owes anything.")]
+    [InlineData(300, "which costs 3.00 BRL. That is after a credit of 5.00 BRL.\n"
+        + "In total, Aratu pays 3.00 BRL for the stops.")]
+    public void A_credited_fee_costs_only_its_rest(long rest, string end) => Assert.EndsWith(
+        end,
+        Tell(Promised(TripState.Partial, Stop(LegState.Unused) with
+        {
+            Missed = new BreakFacts(BreakReason.NotUsed, new Money(rest, s_brl), null),
+            Credit = new Money(800 - rest, s_brl),
+        })),
+        StringComparison.Ordinal);
+
     [Fact]
     public void A_penalty_that_is_not_known_is_said_to_be_missing() => Assert.EndsWith(
         "that was not honored, so the total omits it.",
