@@ -58,16 +58,6 @@ public static class NoShowPolicy
         return until.Since(from) >= ReservationPolicy.WaitOf(leg) ? CreateCredit(state, id) : null;
     }
 
-    /// <summary>Lists a CPO's fees that were booked in a lost time, and are only in a view of the
-    /// past.</summary>
-    public static IEnumerable<LegId> ListPastLost(
-        LedgerState state, LedgerState past, CompanyId cpo, TimeWindow lost) =>
-        from fee in past.Of(Tables.BrokenLegs).Values
-        where state.Edition.CorrectsCharges && fee.Owner == cpo && lost.Contains(fee.At)
-        where !state.Of(Tables.BrokenLegs).ContainsKey(fee.Leg)
-        where CreateCredit(past, fee.Leg) is not null
-        select fee.Leg;
-
     /// <summary>Returns the credit that is due for a leg that has ended, or null.</summary>
     /// <param name="state">The ledger, with the leg's trip even if it is archived.</param>
     /// <param name="id">The leg.</param>

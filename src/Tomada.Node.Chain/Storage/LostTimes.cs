@@ -57,23 +57,23 @@ public sealed class LostTimes(Database file)
     internal void AddLongOutage(DateTimeOffset now)
     {
         long nowMs = now.ToUnixTimeMilliseconds();
-        if (FindTipTime() is { } tip && nowMs - tip.UnixMs >= LongOutageMs && !HasOpen())
+
+        // A restore knows the time of its data better than the restored chain does.
+        if (!HasOpen(isOcpiOnly: false) && FindTipTime() is { } tip
+            && nowMs - tip.UnixMs >= LongOutageMs)
         {
             Save(new LostTime(nowMs, TipAt: tip));
         }
     }
 
-    /// <summary>Adds the loss of the OCPI bridge's database.</summary>
-    /// <param name="now">The wall time.</param>
-    /// <param name="dataAt">The time of the backup that has replaced it, if one has.</param>
-    internal void AddOcpi(DateTimeOffset now, DateTimeOffset? dataAt) => file.Write(db =>
+    /// <summary>Adds the loss of the OCPI bridge's database, unless it is known.</summary>
+    internal void AddOcpi(DateTimeOffset now)
     {
-        // A start may have found the same loss before the operator restored the file.
-        db.Execute(
-            "DELETE FROM lost_times WHERE is_ocpi_only AND data_ms IS NULL AND until_ms IS NULL");
-        long? dataAtMs = dataAt?.ToUnixTimeMilliseconds();
-        return Save(db, new(now.ToUnixTimeMilliseconds(), dataAtMs, IsOcpiOnly: true));
-    });
+        if (!HasOpen(isOcpiOnly: true))
+        {
+            Save(new(now.ToUnixTimeMilliseconds(), TipAt: FindTipTime(), IsOcpiOnly: true));
+        }
+    }
 
     internal static int Save(SqliteConnection db, LostTime time)
     {
@@ -111,21 +111,26 @@ public sealed class LostTimes(Database file)
         return time;
     }
 
-    /// <summary>A restore knows the time of its data better than the restored chain does.</summary>
-    private bool HasOpen() => List().Exists(each => each is { UntilMs: null, IsOcpiOnly: false });
+    private bool HasOpen(bool isOcpiOnly) =>
+        List().Exists(each => each.UntilMs is null && each.IsOcpiOnly == isOcpiOnly);
 
     private Timestamp? FindTipTime()
     {
-        try
+        ChainStore chain = new(file);
+        for (long height = chain.TipHeight; height >= chain.KeptHeight; height--)
         {
-            return new ChainStore(file).ReadNewestBlocks(1) is [var tip]
-                ? ((Seal)Entry.Codec.Decode(tip.Decode().Entries[^1])).Time
-                : null;
+            try
+            {
+                return chain.ReadBlockBelow(height + 1) is { } block
+                    ? ((Seal)Entry.Codec.Decode(block.Decode().Entries[^1])).Time
+                    : null;
+            }
+            catch (StoreCorruptException)
+            {
+                // The start repairs this block. An older one only makes the time longer.
+            }
         }
-        catch (StoreCorruptException)
-        {
-            // The start repairs the chain. Until then, no time is certain.
-            return null;
-        }
+
+        return null;
     }
 }

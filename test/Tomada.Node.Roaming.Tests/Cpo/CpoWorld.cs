@@ -185,7 +185,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
             LostTimes.Save(added);
         }
 
-        Cpo.CreditLostFees(_tasks, _database);
+        Cpo.CreditLostFees(_tasks, LostTimes);
         await SettleAsync();
     }
 

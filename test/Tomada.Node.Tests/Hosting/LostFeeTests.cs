@@ -1,5 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
+using Tomada.Api.Public;
+using Tomada.Audit;
 using Tomada.Charging;
+using Tomada.Demo.Trips;
 using Tomada.Ledger;
 using Tomada.Node.Agreements;
 using Tomada.Node.Backup;
@@ -61,6 +64,10 @@ public sealed class LostFeeTests : IAsyncDisposable
 
         Assert.Equal(0, _emsp.Ledger.State.Of(Tables.Disputes)[leg].Remaining?.Amount);
         Assert.Empty(Fees.CheckHealth());
+        using PublicClient client = PublicClient.Open(_emsp.Data);
+        StopFacts told = (await new StoryReader(client, Language.English).ReadAsync(leg.Trip, Stop))
+            .Single().Stops.Single();
+        Assert.Equal((0, 300), (told.Price?.Amount, told.Credit?.Amount));
     }
 
     [Fact]
@@ -85,6 +92,11 @@ public sealed class LostFeeTests : IAsyncDisposable
             _cpo.Services.GetRequiredService<CpoService>().History, leg, Money.Zero(Currency.Brl));
         await _network.AdvanceAsync(CpoLimits.RetryMax);
         Assert.Empty(Fees.CheckHealth());
+
+        // A watch finds such a fee too, if it shows that the driver came.
+        LegWatch used = new(_cpo.Ledger.State.Time, null);
+        Assert.True(Fees.TrySettle(leg, used));
+        Assert.False(Fees.TrySettle(leg, used.With(LegExcuse.Came)));
     }
 
     private Task WaitAsync(Func<LedgerState, bool> holds) =>

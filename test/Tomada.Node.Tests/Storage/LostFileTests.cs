@@ -101,23 +101,24 @@ public sealed class LostFileTests
     }
 
     [Theory]
-    [InlineData(1, false)]
-    [InlineData(3, true)]
-    public void Only_a_lost_OCPI_database_loses_the_time_at_backends(int file, bool isOcpi)
+    [InlineData(1, false, null)]
+    [InlineData(3, false, 9_000L)]
+    [InlineData(3, true, 7_000L)]
+    public void The_loss_of_the_OCPI_database_is_stored_when_it_is_first_found(
+        int file, bool wasFound, long? atMs)
     {
         using Site site = new();
         site.Do(Act.Run, 0, 63);
         site.Do(Act.Delete, file, 0);
         using NodeStore store = NodeHost.OpenStore(site.Data);
-        DateTimeOffset now = DateTimeOffset.UnixEpoch.AddSeconds(9);
+        if (wasFound)
+        {
+            store.LostTimes.AddOcpi(DateTimeOffset.UnixEpoch.AddSeconds(7));
+        }
 
-        DataCheckFeature.Run(store, setsAside: true, now);
-        Revision.NoteDamage(Path.Combine(site.Data, s_specs[file].FileName));
-        DataCheckFeature.Run(store, setsAside: true, now, ocpiAt: now.AddSeconds(-2));
+        DataCheckFeature.Run(store, setsAside: true, DateTimeOffset.UnixEpoch.AddSeconds(9));
 
-        Assert.Equal(
-            isOcpi ? [7_000] : [],
-            store.LostTimes.List().Where(each => each.IsOcpiOnly).Select(each => each.DataAtMs));
+        Assert.Equal(atMs, store.LostTimes.List().SingleOrDefault(x => x.IsOcpiOnly)?.AtMs);
     }
 
     [Theory]

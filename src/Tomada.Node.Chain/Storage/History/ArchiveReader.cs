@@ -13,6 +13,8 @@ public sealed class ArchiveReader(HistoryIndex? index)
 {
     public static ArchiveReader None { get; } = new(null);
 
+    private PastFees Past => field ??= new();
+
     /// <summary>
     /// Returns the state with a trip or voucher in it, if that is archived. Returns null if this
     /// node does not have its batch yet.
@@ -64,10 +66,17 @@ public sealed class ArchiveReader(HistoryIndex? index)
     /// <summary>Returns the state with a CPO's fees of a time that have left the ledger.</summary>
     public LedgerState IncludePastFees(LedgerState state, CompanyId cpo, TimeWindow time) =>
         index is not null && PastFees.MayExist(state, time.From)
-            ? Archive.ViewPastFees(state, PastFees.List(new(state, index), cpo, time))
+            ? Archive.ViewPastFees(state, Past.List(new(state, index), cpo, time))
             : state;
 
-    /// <summary>Returns whether <see cref="IncludePastFees"/> can miss fees since a time.</summary>
+    /// <summary>Returns the state with the fees of one trip, if that has left the ledger.</summary>
+    public LedgerState IncludePastFees(LedgerState state, TripId id) =>
+        index is not null && PastFees.HasLeft(state, id)
+        && new HistoryView(state, index).Trip(id) is { } trip
+            ? Archive.ViewPastFees(state, [trip])
+            : state;
+
+    /// <summary>Returns whether the history can lack fees since a time.</summary>
     public bool MayLackPastFees(LedgerState state, Timestamp from) =>
         index is not null && PastFees.MayExist(state, from)
         && new[] { HistoryPart.Retired, HistoryPart.Charges }

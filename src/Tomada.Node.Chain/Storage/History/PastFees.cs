@@ -1,29 +1,59 @@
+using System.Collections.Concurrent;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Storage.History;
 
-/// <summary>Finds the trips whose fees have left the ledger, and are only in the history.</summary>
-internal static class PastFees
+/// <summary>Finds the trips whose fees have left the ledger. Thread-safe.</summary>
+internal sealed class PastFees
 {
+    /// <summary>Trips whose windows stay in memory. At the limit, all are forgotten.</summary>
+    private const int KnownMax = 200_000;
+
+    // A backlog of late CDRs searches the same periods many times.
+    private readonly ConcurrentDictionary<long, (TripId Id, TimeWindow[] Windows)> _known = [];
+
     /// <summary>Returns whether a fee of a time, or of a later one, can have left the ledger.
     /// </summary>
     public static bool MayExist(LedgerState state, Timestamp from) =>
         from.UnixMs + LedgerLimits.EndedStaysMs <= state.Time.UnixMs;
 
-    /// <summary>Lists such trips with a fee of a CPO, for a leg that overlaps a time.</summary>
-    public static IEnumerable<RetiredTrip> List(HistoryView history, CompanyId cpo, TimeWindow time)
-    {
-        return ListPeriods(history, time)
+    public static bool HasLeft(LedgerState state, TripId id) =>
+        !state.Trips.ContainsKey(id) && Archive.Find(state, id).Count == 0;
+
+    /// <summary>Lists such trips with a fee of a CPO, and a leg that overlaps a time.</summary>
+    public IEnumerable<RetiredTrip> List(HistoryView history, CompanyId cpo, TimeWindow time) =>
+        ListPeriods(history, time)
             .SelectMany(period => history.Read(db => ChargeRows.OfFees(db, cpo, period)))
             .Distinct()
-            .SelectMany(source => history.Trips(source + 1, 1))
-            .Where(place => !history.State.Trips.ContainsKey(place.Id))
-            .Where(place => Archive.Find(history.State, place.Id).Count == 0)
-            .Select(place => history.Trip(place.Id)).OfType<RetiredTrip>()
-            .Where(past => past.Trip.Legs.Any(IsWanted));
+            .Select(source => Find(history, source))
+            .Where(each => each?.Windows.Any(window => window.Overlaps(time)) == true)
+            .Select(each => history.Trip(each!.Value.Id)).OfType<RetiredTrip>();
 
-        bool IsWanted(Leg leg) => leg.Owner == cpo && leg.Request.Window.Overlaps(time);
+    /// <summary>Returns null if the ledger still has the trip, or the history lacks it.</summary>
+    private (TripId Id, TimeWindow[] Windows)? Find(HistoryView history, long source)
+    {
+        if (_known.TryGetValue(source, out (TripId, TimeWindow[]) known))
+        {
+            return known;
+        }
+
+        if (history.Trips(source + 1, 1) is not [var place] || place.Index != source)
+        {
+            return null;
+        }
+
+        if (!HasLeft(history.State, place.Id) || history.Trip(place.Id) is not { } past)
+        {
+            return null;
+        }
+
+        if (_known.Count >= KnownMax)
+        {
+            _known.Clear();
+        }
+
+        return _known[source] = (place.Id, [.. past.Trip.Legs.Select(leg => leg.Request.Window)]);
     }
 
     /// <summary>A fee is booked after its window and the grace period, which an outage extends.

@@ -145,7 +145,7 @@ internal sealed class ConflictHandler(
             }
         }
 
-        _legs.Save(state, TrySettle);
+        _legs.Save(state, id => cpo?.Fees.TrySettle(id, _legs[id]) ?? true);
         foreach ((BrokenLeg broken, _) in _told.Values.Where(x => IsOver(state, x.Broken, now))
             .ToArray())
         {
@@ -192,22 +192,6 @@ internal sealed class ConflictHandler(
             EvseShown then = shown.IsOut ? shown : shown with { Since = LegWatch.EndOf(leg) };
             submitter.Submit($"break {id}", Break(state, trip, id, evse, then, ending), ct);
         }
-    }
-
-    /// <summary>Credits an ended leg's fee if it is not due. Returns true when nothing is left.
-    /// </summary>
-    private bool TrySettle(LegId id)
-    {
-        if (ledger.Lacks(id))
-        {
-            return false;
-        }
-
-        LedgerState state = ledger.StateWith(id);
-        return cpo is null
-            || NoShowPolicy.FindCredit(state, id, _legs[id], cpo.Holders.ListPossible(ledger, id))
-                is null
-            || cpo.Fees.TryAdd(state, id);
     }
 
     private IReadOnlyList<CpoSession> SessionsOf(LegId id) => cpo?.Holders.Of(id) ?? [];

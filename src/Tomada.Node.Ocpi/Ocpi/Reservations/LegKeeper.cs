@@ -184,16 +184,9 @@ internal sealed class LegKeeper(
             return true;
         }
 
-        if (context.Ledger.Lacks(id))
+        if (!charging.Fees.TrySettle(id, watch))
         {
             return false;
-        }
-
-        LedgerState state = context.Ledger.StateWith(id);
-        IEnumerable<CpoSession> sessions = charging.Holders.ListPossible(context.Ledger, id);
-        if (NoShowPolicy.FindCredit(state, id, watch, sessions) is not null)
-        {
-            await charging.Fees.AddAsync(state, id);
         }
 
         await context.Database.WriteAsync(db => KeptLegRows.DeleteWatch(db, id));

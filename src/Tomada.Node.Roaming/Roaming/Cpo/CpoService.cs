@@ -57,7 +57,7 @@ internal sealed class CpoService
         Reports = new ReportIntake(ledger, wall, Store, _book, pricing);
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
-        Fees = new FeeCredits(ledger, Store, wall);
+        Fees = new FeeCredits(ledger, Store, Holders, wall);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers,
             new LateHolders(ledger, Fees));
@@ -151,8 +151,8 @@ internal sealed class CpoService
     }
 
     /// <summary>Adds a worker for each loss of data that may have left no-show fees.</summary>
-    public void CreditLostFees(Supervisor tasks, NodeStore store) => store.LostTimes.List().ForEach(
-        each => tasks.Add(new LostFees(_ledger, Wall, Fees, store, each).CreateWorker()));
+    public void CreditLostFees(Supervisor tasks, LostTimes times) => times.List().ForEach(
+        each => tasks.Add(new LostFees(_ledger, Wall, Fees, times, each).CreateWorker()));
 
     private async Task<OrderResult> UnlockAsync(
         CompanyId home, UnlockCall call, CancellationToken ct)

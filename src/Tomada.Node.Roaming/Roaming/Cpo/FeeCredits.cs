@@ -16,14 +16,16 @@ internal sealed class FeeCredits
 {
     private readonly HandlerLedger _ledger;
     private readonly CpoStore _store;
+    private readonly HolderIndex _holders;
     private readonly TimeProvider _wall;
     private readonly LedgerSubmitter _submitter;
     private readonly ConcurrentDictionary<LegId, Waiting> _fees = [];
     private readonly Wakeup _wakeup = new();
 
-    public FeeCredits(HandlerLedger ledger, CpoStore store, TimeProvider wall)
+    public FeeCredits(HandlerLedger ledger, CpoStore store, HolderIndex holders, TimeProvider wall)
     {
-        (_ledger, _store, _wall, _submitter) = (ledger, store, wall, new(ledger));
+        (_ledger, _store, _holders, _wall) = (ledger, store, holders, wall);
+        _submitter = new(ledger);
         store.ListFees().ForEach(Keep);
     }
 
@@ -45,9 +47,28 @@ internal sealed class FeeCredits
         _wakeup.Set();
     }
 
-    /// <summary>Adds a fee without waiting. Returns whether it is on disk yet.</summary>
-    public bool TryAdd(LedgerState state, LegId leg) =>
-        AddAsync(state, leg).IsCompletedSuccessfully;
+    /// <summary>Adds an ended leg's fee if it is not due. Returns whether its watch may be deleted.
+    /// </summary>
+    public bool TrySettle(LegId leg, LegWatch watch)
+    {
+        if (_ledger.Archive.TryInclude(_ledger.State(), leg.Trip) is not { } state)
+        {
+            return false;
+        }
+
+        // After a long outage the fee can have left the ledger. LostFees covers only the outage.
+        bool isExcused = watch is not { Denied: null, Excuse: LegExcuse.None };
+        state = isExcused ? _ledger.Archive.IncludePastFees(state, leg.Trip) : state;
+        if (state.FindLeg(leg) is null)
+        {
+            // After a restore, the ledger can be behind the watches.
+            return state.Time >= watch.UsableAt && !(isExcused && AwaitsHistory(state, watch));
+        }
+
+        IEnumerable<CpoSession> sessions = _holders.ListPossible(_ledger, leg);
+        return NoShowPolicy.FindCredit(state, leg, watch, sessions) is null
+            || AddAsync(state, leg).IsCompletedSuccessfully;
+    }
 
     public Worker CreateWorker() => new("fee credits", StepAsync)
     {
@@ -72,6 +93,10 @@ internal sealed class FeeCredits
             Duty = new("creditFee", $"sessions/{fee.Leg}", fee.Home, waiting.Owed),
         };
     }
+
+    private bool AwaitsHistory(LedgerState state, LegWatch watch) =>
+        state.Time.Since(watch.UsableAt) < CpoLimits.LostFeesSoughtFor
+        && _ledger.Archive.MayLackPastFees(state, watch.UsableAt);
 
     private void Keep(BrokenLeg fee) =>
         _fees.TryAdd(fee.Leg, new(fee, fee.Penalty, _wall.GetTimestamp()));

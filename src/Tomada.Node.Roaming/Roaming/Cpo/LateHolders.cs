@@ -32,7 +32,10 @@ internal sealed class LateHolders(HandlerLedger ledger, FeeCredits credits)
                 state = ledger.Archive.FindAt(state, evse, near).View;
             }
 
-            state = ledger.Archive.IncludePastFees(state, ledger.Self, near);
+            if (!session.IsOffLedger(ledger.Self))
+            {
+                state = ledger.Archive.IncludePastFees(state, ledger.Self, near);
+            }
         }
 
         foreach (LegId leg in NoShowPolicy.ListDisproved(state, session, location))

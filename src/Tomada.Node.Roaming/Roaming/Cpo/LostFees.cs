@@ -2,7 +2,6 @@ using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
-using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -13,7 +12,7 @@ namespace Tomada.Node.Roaming.Cpo;
 /// its backup, and a watch does not find a fee that has left the ledger.
 /// </summary>
 internal sealed class LostFees(
-    HandlerLedger ledger, TimeProvider wall, FeeCredits credits, NodeStore store, LostTime time)
+    HandlerLedger ledger, TimeProvider wall, FeeCredits credits, LostTimes times, LostTime time)
 {
     private readonly long _untilMs = time.UntilMs ?? wall.GetUtcNow().ToUnixTimeMilliseconds();
     private bool _isEndStored = time.UntilMs is not null;
@@ -26,20 +25,12 @@ internal sealed class LostFees(
     private async Task<Due> StepAsync(CancellationToken ct)
     {
         LedgerState state = ledger.State();
-        if (time.IsOcpiOnly && store.Holds.IsHeld(HoldKind.File, Databases.Ocpi.FileName))
-        {
-            // The operator may still restore the file, which shortens the lost time.
-            return Due.In(CpoLimits.RetryMax);
-        }
-
         if (!state.MayPrecede(state.Genesis.Draft.Time, time.AtMs))
         {
             return Finish();
         }
 
-        TimeWindow lost = new(
-            time.DataAtMs is { } ms ? state.Clock.ToLedger(new(ms)) : time.TipAt ?? default,
-            state.Clock.ToLedger(new(_untilMs)));
+        TimeWindow lost = new(FindStart(state), state.Clock.ToLedger(new(_untilMs)));
         if (state.Time < lost.Until)
         {
             // A node that stops before it has caught up has still not seen the open legs.
@@ -48,7 +39,7 @@ internal sealed class LostFees(
 
         if (!_isEndStored)
         {
-            store.LostTimes.Save(time with { UntilMs = _untilMs });
+            times.Save(time with { UntilMs = _untilMs });
             _isEndStored = true;
         }
 
@@ -57,7 +48,11 @@ internal sealed class LostFees(
             return Due.In(CpoLimits.RetryMax);
         }
 
-        bool hasGaps = ledger.Archive.HasGaps(state);
+        // Without a start, the search would cover every period since the network began.
+        bool hasPast = lost.From != default;
+        bool hasGaps = ledger.Archive.HasGaps(state)
+            || (hasPast && ledger.Archive.MayLackPastFees(state, lost.From));
+        state = hasPast ? ledger.Archive.IncludePastFees(state, ledger.Self, lost) : state;
         foreach (LegId leg in ListFees(state, lost).Distinct())
         {
             LedgerState view = ledger.Archive.Include(state, leg.Trip);
@@ -67,37 +62,26 @@ internal sealed class LostFees(
             }
         }
 
-        if (lost.From != default)
-        {
-            hasGaps |= ledger.Archive.MayLackPastFees(state, lost.From);
-            await AddPastAsync(state, lost);
-        }
-
         TimeSpan waited = wall.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(_untilMs);
         return hasGaps && waited < CpoLimits.LostFeesSoughtFor
             ? Due.In(CpoLimits.ArchiveWait)
             : Finish();
     }
 
-    /// <summary>No watch can decide about these fees any more, so none of them is certain.
-    /// </summary>
-    private async Task AddPastAsync(LedgerState state, TimeWindow lost)
+    private Timestamp FindStart(LedgerState state)
     {
-        Timestamp from = new(lost.From.UnixMs - state.Rules.SessionGraceMs);
-        LedgerState view =
-            ledger.Archive.IncludePastFees(state, ledger.Self, lost with { From = from });
-        foreach (LegId leg in NoShowPolicy.ListPastLost(state, view, ledger.Self, lost))
+        if ((time.DataAtMs is { } ms ? state.Clock.ToLedger(new(ms)) : time.TipAt) is not { } start)
         {
-            if (IsAffected(view, leg))
-            {
-                await credits.AddAsync(view, leg);
-            }
+            return default;
         }
+
+        // The lost file also had the watches of the legs that were in their grace period.
+        return time.IsOcpiOnly ? new(start.UnixMs - state.Rules.SessionGraceMs) : start;
     }
 
     private Due Finish()
     {
-        store.LostTimes.Remove(time);
+        times.Remove(time);
         return Due.Done;
     }
 

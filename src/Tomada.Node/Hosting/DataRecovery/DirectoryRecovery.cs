@@ -147,8 +147,7 @@ public sealed class DirectoryRecovery(
     private bool RestoreFiles(RecoverStep step)
     {
         string[] found;
-        RestoreReport report;
-        using (Restoration restoration = Stage(step, suspends: true, out report))
+        using (Restoration restoration = Stage(step, suspends: true, out _))
         {
             found = [.. step.Files!.Where(x => File.Exists(Path.Combine(restoration.Staging, x)))];
             foreach (string name in found)
@@ -168,7 +167,7 @@ public sealed class DirectoryRecovery(
             }
         }
 
-        AcceptLoss(found, found.Contains(Databases.Ocpi.FileName) ? report.Record.DataAt : null);
+        AcceptLoss(found);
         if (found.Length == step.Files!.Count)
         {
             // Otherwise the copy that supplied the files would look like a rival from now on.
@@ -190,10 +189,10 @@ public sealed class DirectoryRecovery(
     }
 
     /// <summary>Does what a start does, and also moves malformed files aside.</summary>
-    private bool AcceptLoss(string[] restored, DateTimeOffset? ocpiAt = null)
+    private bool AcceptLoss(string[] restored)
     {
         using NodeStore store = NodeHost.OpenStore(_directory);
-        DataCheckFeature.Run(store, setsAside: true, wall.GetUtcNow(), ocpiAt: ocpiAt);
+        DataCheckFeature.Run(store, setsAside: true, wall.GetUtcNow());
         store.Holds.Release([.. restored.Select(name => new Hold(HoldKind.File, name))]);
         return true;
     }

@@ -58,7 +58,7 @@ internal sealed class CpoFeature(
         }
 
         service.AddWorkers(tasks, restoredAt);
-        service.CreditLostFees(tasks, store);
+        service.CreditLostFees(tasks, store.LostTimes);
         health.Add(settings.CheckGateway);
         health.Add(service.InReview.CheckHealth);
         health.Add(service.Fees.CheckHealth);

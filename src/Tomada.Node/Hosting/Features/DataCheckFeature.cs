@@ -45,6 +45,11 @@ internal sealed partial class DataCheckFeature(
         tasks.Add(new Worker("database check", () =>
         {
             _unusable = LostFiles.ListUnusable(store.DataDirectory);
+            if (_unusable.Contains(Databases.Ocpi.FileName))
+            {
+                store.LostTimes.AddOcpi(settings.Clock.GetUtcNow());
+            }
+
             return Due.In(s_period);
         })
         { Retry = new(s_period, s_period) });
@@ -52,11 +57,9 @@ internal sealed partial class DataCheckFeature(
     }
 
     /// <summary>Checks the databases, and applies the holds. It can be repeated.</summary>
-    /// <remarks><paramref name="ocpiAt"/> is the time of the backup that has replaced the OCPI
-    /// bridge's database, if one has.</remarks>
     internal static List<LostFile> Run(
         NodeStore store, bool setsAside, DateTimeOffset now, bool isFirstOfPair = false,
-        bool isCopied = false, DateTimeOffset? ocpiAt = null)
+        bool isCopied = false)
     {
         try
         {
@@ -73,7 +76,7 @@ internal sealed partial class DataCheckFeature(
                 lost.Add(new(StoreFile.Name, "may be older than the copy that it has taken over"));
             }
 
-            Suspend(store, lost, now, ocpiAt);
+            Suspend(store, lost, now);
             store.LostTimes.AddLongOutage(now);
             if (lost.Count > 0)
             {
@@ -108,8 +111,7 @@ internal sealed partial class DataCheckFeature(
         && store.ReadMeta(RecoveryStore.RestoredKey) is null
         && store.Read(Revision.Of) != 0;
 
-    private static void Suspend(
-        NodeStore store, List<LostFile> lost, DateTimeOffset now, DateTimeOffset? ocpiAt)
+    private static void Suspend(NodeStore store, List<LostFile> lost, DateTimeOffset now)
     {
         if (store.ReadMeta(MetaRecord.GenesisKey) is null)
         {
@@ -136,7 +138,7 @@ internal sealed partial class DataCheckFeature(
 
         if (lost.Exists(each => each.Name == Databases.Ocpi.FileName))
         {
-            store.LostTimes.AddOcpi(now, ocpiAt);
+            store.LostTimes.AddOcpi(now);
         }
 
         RestoreRecord record = new(now, DataAt: now, IsComplete: false);
