@@ -122,6 +122,26 @@ public sealed class LostFileTests
     }
 
     [Theory]
+    [InlineData(7_000, true)]
+    [InlineData(9_000, false)]
+    public void An_upgrade_takes_the_last_restore_as_a_lost_time(long dataAtMs, bool isKnown)
+    {
+        using TempDirectory data = new();
+        using NodeStore store = NodeHost.OpenStore(data.Path);
+
+        store.Write(db =>
+        {
+            db.Execute("INSERT INTO last_restore VALUES (1, 9000, ?1, 0, NULL)", dataAtMs);
+            db.RunScript($"DROP TABLE lost_times; {LostTimes.Migration}");
+            return true;
+        });
+
+        Assert.Equal(
+            isKnown ? [new LostTime(9_000, 7_000, UntilMs: 9_000) { Id = 1 }] : [],
+            store.LostTimes.List());
+    }
+
+    [Theory]
     [InlineData("UPDATE restore_holds SET id = 'bia'")]
     [InlineData("UPDATE last_restore SET is_complete = 1")]
     public void A_changed_hold_stops_the_start(string damage)
