@@ -136,7 +136,7 @@ internal sealed class LocalLedger : IDisposable
     }
 
     /// <summary>Offers an EVSE of 60 kW, at a site and a price per kWh of its own.</summary>
-    public void Offer(EvseId evse, PublicKey stationKey, Timestamp until)
+    public void Offer(EvseId evse, PublicKey? stationKey, Timestamp until)
     {
         LocationId site = new(evse.Company, "site");
         TariffId day = new(evse.Company, "day");

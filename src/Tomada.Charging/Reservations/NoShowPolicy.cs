@@ -43,6 +43,20 @@ public static class NoShowPolicy
         where HolderPolicy.ExcuseOf(state, leg, session) != LegExcuse.None
         select fee.Leg;
 
+    /// <summary>
+    /// Lists the legs whose fee a backend's CDR disproves. Only the eMSP knows whose card it was,
+    /// but if another of its drivers had taken the EVSE, no fee is due either.
+    /// </summary>
+    public static IEnumerable<LegId> ListDisproved(LedgerState state, FeeCheck cdr) =>
+        from fee in state.Of(Tables.BrokenLegs).Values
+        where fee.Home == cdr.Home && fee.Owner == cdr.Evse.Company
+        where CreateCredit(state, fee.Leg) is not null
+        let leg = state.FindLeg(fee.Leg)
+        where leg is { State: LegState.Unused } && !(cdr.Start >= leg.GivenUpAt)
+        where leg.Request.Evse == cdr.Evse || fee.Leg == cdr.Leg
+        where LegReports.StartWindow(state.Rules, leg).Contains(cdr.Start)
+        select fee.Leg;
+
     /// <summary>Returns the credit of a leg from a time whose data the node has lost, or null.
     /// Nothing shows that the node ran in that time, so it counts as an outage.</summary>
     public static CreditCdr? FindLostCredit(LedgerState state, LegId id, TimeWindow lost)

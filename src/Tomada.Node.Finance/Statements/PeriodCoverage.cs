@@ -40,20 +40,7 @@ internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, Comp
         .Any(batch =>
             history.State.Of(Tables.Archive)[batch].Periods.LastOrDefault() >= oldest.Number);
 
-    /// <summary>Lists the gaps that ended after the company's first admission.</summary>
-    private List<MissingBlocks> Gaps(HistoryPart part)
-    {
-        LedgerState state = history.State;
-        List<MissingBlocks> gaps = history.Holes(part);
-        if (company is not null
-            && !state.Genesis.Draft.Founders.Any(each => each.Member.Company == company))
-        {
-            gaps.RemoveAll(gap => !state.MemberHistory.Any(each =>
-                each.Key <= gap.To && each.Value.Change.Joining?.Member.Company == company));
-        }
-
-        return gaps;
-    }
+    private List<MissingBlocks> Gaps(HistoryPart part) => history.Holes(part, company);
 
     /// <summary>A period also nets trips and sessions that began shortly before it.</summary>
     private bool HasEntries(

@@ -126,13 +126,12 @@ internal sealed class BackendWorld : SceneWorld
             default, OcpiParty.Of(Cpo), null, EvseOf(1), default, null, "card", null, start, start,
             IsEnded: true, Emsp);
 
-        Assert.Equal(NoShowFees.Waiting, await CreditAsync());
+        await NoShowFees.CreditAsync(
+            _bridge.Context, Service.LateHolders, charge, new(charge.Party, true, "1", "cpo", []));
+        Assert.Single(Service.Store.ListFeeChecks());
         Receive(batch);
-        Assert.Null(await CreditAsync());
+        await Service.LateHolders.RepeatAsync(Stop);
         return await WaitForFeeAsync();
-
-        Task<string?> CreditAsync() => NoShowFees.CreditAsync(
-            _bridge.Context, Service.Fees, charge, new(charge.Party, true, "1", "cpo", []));
     }
 
     protected override async Task ConnectAsync(int evses)

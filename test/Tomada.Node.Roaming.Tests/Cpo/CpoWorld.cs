@@ -128,6 +128,31 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
 
     public void Receive(BatchContent batch) => _database.History.Fill(batch);
 
+    /// <summary>Stores all blocks, and indexes them again without one, as a pruned node would.
+    /// </summary>
+    public void IndexHistory(long? without = null)
+    {
+        _database.Write(new StoreBatch
+        {
+            Blocks =
+            [
+                .. Ledger.Blocks.Skip((int)_database.Chain.TipHeight).Select(x => new AppendedBlock(
+                    x.Seal.Height, x.Seal.FirstIndex, Block.Codec.Encode(x.Block), [1], [])),
+            ],
+        });
+        _database.History.Clear();
+        foreach (AppliedBlock block in Ledger.Blocks.Where(each => each.Seal.Height != without))
+        {
+            _database.History.Offer(block, isPatient: true);
+        }
+
+        _database.History.WaitUntilWritten();
+        _database.History.CompleteCharges(Ledger.State.Height);
+    }
+
+    public void DamageBlocks() =>
+        _database.Write(db => db.Execute("UPDATE blocks SET sha256 = zeroblob(32)"));
+
     /// <summary>Waits for a stored session. The clock moves only to end a wait for a retry.
     /// </summary>
     /// <param name="report">A report of the session.</param>
@@ -240,7 +265,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     {
         HandlerLedger ledger = Ledger.Desk with
         {
-            Archive = new ArchiveReader(_database.History),
+            Archive = new ArchiveReader(_database.History, _database.Chain),
             Submit = SubmitAsync,
         };
         _stop = new CancellationTokenSource();

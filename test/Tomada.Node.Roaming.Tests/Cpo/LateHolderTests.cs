@@ -12,6 +12,8 @@ namespace Tomada.Node.Roaming.Tests.Cpo;
 /// <summary>A no-show fee does not depend on when the node learns that it is not due.</summary>
 public class LateHolderTests
 {
+    private static readonly EvseId s_reserved = EvseId.Parse("br-aaa/dc-2");
+
     private static readonly OcpiTariff s_withFee = new(
         Currency.Brl,
         TaxIncluded.NotApplicable,
@@ -55,12 +57,174 @@ public class LateHolderTests
     {
         await using CpoWorld world = new(rules: Rules.Default with { ArchiveThreshold = 0 });
         (LegId leg, Timestamp from) = MissReservation(world);
-        await ArchiveAsync(world, leg);
+        world.Receive(await ArchiveAsync(world, leg));
 
         await ChargeAsync(world, CpoWorld.Card, from, 2_000);
         await world.WaitForCreditsAsync();
 
         Assert.Equal(PenaltyState.Credited, FeeOf(world, leg).State);
+    }
+
+    [Fact]
+    public async Task A_session_is_billed_at_once_and_its_fee_is_credited_when_the_batch_arrives()
+    {
+        await using CpoWorld world = new(rules: Rules.Default with { ArchiveThreshold = 0 });
+        (LegId leg, Timestamp from) = MissReservation(world);
+        BatchContent batch = await ArchiveAsync(world, leg);
+
+        CpoSession session = await ChargeAsync(world, CpoWorld.Card, from, 2_000);
+        await world.RestartAsync();
+
+        Assert.Equal(CpoState.Billed, session.State);
+        Assert.Empty(await ListNoticesAsync(world, CpoLimits.FeeCheckInterval));
+        Assert.Equal(
+            [
+                $"The node cannot check the no-show fees for the session of br-bbb at br-aaa/dc-1 "
+                + $"that began at {from}, because its history has a gap. If the gap stays, ask "
+                + "your partners whether they paid fees for that time.",
+            ],
+            await ListNoticesAsync(world, CpoLimits.FeeCheckDelayMax));
+        world.Receive(batch);
+        Assert.Empty(await ListNoticesAsync(world, CpoLimits.FeeCheckInterval));
+        await world.WaitForCreditsAsync();
+        Assert.Equal(0, OwedOf(world, leg));
+        Assert.Empty(world.Cpo.Store.ListFeeChecks());
+    }
+
+    [Fact]
+    public async Task A_gap_that_stays_is_reported_for_a_week_and_checked_for_longer()
+    {
+        await using CpoWorld world = new(rules: Rules.Default with { ArchiveThreshold = 0 });
+        (LegId leg, Timestamp from) = MissReservation(world);
+        await ArchiveAsync(world, leg);
+
+        await world.Cpo.LateHolders.CreditAsync(new FeeCheck(CpoWorld.Home, s_reserved, from));
+        await world.Cpo.LateHolders.CreditAsync(new FeeCheck(CpoWorld.Home, s_reserved, from));
+
+        Assert.Single(await ListNoticesAsync(world, CpoLimits.FeeCheckDelayMax));
+        Assert.Empty(await ListNoticesAsync(world, CpoLimits.FeeGapReportedFor));
+        Assert.Single(world.Cpo.Store.ListFeeChecks());
+        Assert.Empty(await ListNoticesAsync(world, CpoLimits.FeeChecksRepeatedFor));
+        Assert.Empty(world.Cpo.Store.ListFeeChecks());
+    }
+
+    [Fact]
+    public async Task A_missing_batch_delays_later_sessions_only_if_its_block_is_damaged()
+    {
+        await using CpoWorld world = new(rules: Rules.Default with { ArchiveThreshold = 0 });
+        (LegId leg, Timestamp from) = MissReservation(world);
+        await ArchiveAsync(world, leg);
+        (long archived, Timestamp later) = (world.Ledger.State.Height, world.Ledger.Now());
+        world.Pass(TimeSpan.FromDays(1));
+        world.Ledger.Submit(new CancelTrip(leg.Trip));
+        world.IndexHistory(without: archived);
+        FeeCheck after = new(CpoWorld.Home, s_reserved, later.Plus(TimeSpan.FromHours(1)));
+
+        await world.Cpo.LateHolders.CreditAsync(after with { Start = from });
+        await world.Cpo.LateHolders.CreditAsync(after);
+
+        Assert.Equal(from, Assert.Single(world.Cpo.Store.ListFeeChecks()).Start);
+        world.DamageBlocks();
+        await world.Cpo.LateHolders.CreditAsync(after);
+        Assert.Equal(2, world.Cpo.Store.ListFeeChecks().Count);
+    }
+
+    [Fact]
+    public async Task A_check_waits_for_a_ledger_that_is_behind_it()
+    {
+        await using CpoWorld world = new();
+        Timestamp ahead = world.Ledger.Now().Plus(TimeSpan.FromHours(2));
+        await world.Cpo.Store.SaveAsync(
+            new FeeCheck(CpoWorld.Home, s_reserved, ahead, StoredAt: ahead));
+
+        await world.Cpo.LateHolders.RepeatAsync(TestContext.Current.CancellationToken);
+
+        Assert.Single(world.Cpo.Store.ListFeeChecks());
+    }
+
+    [Fact]
+    public async Task A_watch_whose_fee_is_in_a_gap_is_reported_until_the_gap_closes()
+    {
+        await using CpoWorld world = new();
+        (LegId leg, Timestamp from) = MissReservation(world);
+        await RetireAsync(world, leg);
+        LegWatch came = new LegWatch(from, null).With(LegExcuse.Came);
+
+        Assert.False(world.Cpo.Fees.TrySettle(leg, came));
+        Assert.Contains(
+            $"for reservation {leg}, because",
+            Assert.Single(await ListNoticesAsync(world, CpoLimits.FeeCheckDelayMax)));
+        world.IndexHistory();
+        await Eventually.UntilAsync(() => world.Cpo.Fees.TrySettle(leg, came));
+
+        Assert.Equal(leg, Assert.Single(world.Cpo.Store.ListFees()).Leg);
+        Assert.Empty(world.Cpo.Fees.Gaps.CheckHealth());
+    }
+
+    /// <summary>
+    /// The rule: whichever block the history lacks, a disproved fee that has left the ledger is
+    /// found, or its check is repeated. A gap long before the fee delays nothing.
+    /// </summary>
+    [Fact]
+    public async Task No_gap_hides_a_fee_that_has_left_the_ledger()
+    {
+        await using CpoWorld world = new();
+        long old = world.Ledger.State.Height;
+        world.Pass(TimeSpan.FromDays(1, milliseconds: world.Ledger.State.Rules.HorizonMs));
+        (LegId leg, Timestamp from) = MissReservation(world);
+        await RetireAsync(world, leg);
+        FeeCheck check = new(CpoWorld.Home, s_reserved, from);
+        int hidden = 0;
+
+        for (long height = 1; height < world.Ledger.State.Height; height++)
+        {
+            await world.Cpo.Store.RemoveFeeAsync(leg);
+            await world.Cpo.Store.RemoveAsync(check);
+            await world.RestartAsync();
+            world.IndexHistory(without: height);
+
+            await world.Cpo.LateHolders.CreditAsync(check);
+
+            bool isFound = world.Cpo.Store.ListFees().Count == 1;
+            bool isRepeated = world.Cpo.Store.ListFeeChecks().Count == 1;
+            Assert.True(isFound || isRepeated, $"Block {height} hides the fee.");
+            Assert.False(isRepeated && height <= old, $"Block {height} is too old to matter.");
+            hidden += isFound ? 0 : 1;
+        }
+
+        Assert.NotEqual(0, hidden);
+    }
+
+    [Theory]
+    [InlineData(false, false, true)]
+    [InlineData(false, true, true)]
+    [InlineData(true, false, false)]
+    [InlineData(true, true, false)]
+    public async Task A_node_without_any_data_checks_the_old_fees_since_its_last_offer(
+        bool hasRunLater, bool isRebuilding, bool isReported)
+    {
+        await using CpoWorld world = new();
+        (LegId leg, _) = MissReservation(world);
+        world.Pass(TimeSpan.FromDays(1));
+        long lastOffer = world.Ledger.State.Height + 1;
+        if (hasRunLater)
+        {
+            Assert.True(world.Ledger.Submit(new SetEvseAvailability(
+                s_reserved, Availability.Available, world.Ledger.Now().Plus(TimeSpan.FromDays(5))))
+                .Outcome!.IsApplied);
+        }
+
+        await RetireAsync(world, leg);
+        long backMs = world.Ledger.State.Time.UnixMs;
+        world.IndexHistory(isRebuilding ? lastOffer : null);
+
+        await world.CreditLostFeesAsync(new LostTime(backMs, UntilMs: backMs));
+
+        Assert.Equal(isRebuilding, world.LostTimes.List().Count == 1);
+        world.IndexHistory();
+        await ListNoticesAsync(world, CpoLimits.FeeCheckInterval);
+        Assert.Empty(world.LostTimes.List());
+        Assert.Equal(isReported ? [leg] : [], world.Cpo.Store.ListFees().Select(fee => fee.Leg));
     }
 
     [Fact]
@@ -195,7 +359,7 @@ public class LateHolderTests
         (LegId leg, Timestamp from) = MissReservation(world);
         if (isArchived)
         {
-            await ArchiveAsync(world, leg);
+            world.Receive(await ArchiveAsync(world, leg));
         }
 
         long untilMs = from.Plus(TimeSpan.FromMinutes(restoreMinute)).UnixMs;
@@ -234,30 +398,63 @@ public class LateHolderTests
         Assert.Empty(world.LostTimes.List());
     }
 
+    [Theory]
+    [InlineData(12, true)]
+    [InlineData(25, false)]
+    public async Task A_loss_of_the_OCPI_database_covers_a_backend_for_one_grace_period_more(
+        int lostHour, bool isCredited)
+    {
+        await using CpoWorld world = new();
+        (LegId leg, Timestamp from) = MissReservation(world, isAtBackend: true);
+        Timestamp lostAt = from.Plus(TimeSpan.FromHours(lostHour));
+
+        await world.CreditLostFeesAsync(
+            new LostTime(lostAt.UnixMs, TipAt: lostAt, IsOcpiOnly: true, UntilMs: lostAt.UnixMs));
+
+        Assert.Equal(isCredited ? 0 : 300, OwedOf(world, leg));
+    }
+
     private static long OwedOf(CpoWorld world, LegId leg) =>
         (world.Ledger.State.Of(Tables.Disputes).GetValueOrDefault(leg)?.Remaining
             ?? FeeOf(world, leg).Penalty).Amount;
 
-    private static async Task ArchiveAsync(CpoWorld world, LegId leg)
+    private static async Task<string[]> ListNoticesAsync(CpoWorld world, TimeSpan after)
     {
-        await Eventually.UntilAsync(() =>
+        await world.SettleAsync();
+        world.Pass(after);
+        await world.SettleAsync();
+        return [.. world.Cpo.Fees.Gaps.CheckHealth().Select(each => each.Message)];
+    }
+
+    private static Task RemoveFromStateAsync(CpoWorld world, LegId leg, TimeSpan step) =>
+        Eventually.UntilAsync(() =>
         {
-            world.Pass(TimeSpan.FromHours(2));
+            world.Pass(step);
             world.Ledger.Submit(new CancelTrip(leg.Trip));
             return !world.Ledger.State.Trips.ContainsKey(leg.Trip);
         });
-        world.Receive(
-            world.Ledger.Blocks.Select(each => each.Retired.Batch).OfType<BatchContent>().Single());
+
+    private static async Task<BatchContent> ArchiveAsync(CpoWorld world, LegId leg)
+    {
+        await RemoveFromStateAsync(world, leg, TimeSpan.FromHours(2));
+        return world.Ledger.Blocks.Select(x => x.Retired.Batch).OfType<BatchContent>().Single();
     }
 
-    private static (LegId Leg, Timestamp From) MissReservation(CpoWorld world)
+    private static async Task RetireAsync(CpoWorld world, LegId leg)
     {
-        EvseId reserved = EvseId.Parse("br-aaa/dc-2");
-        world.Ledger.Offer(
-            reserved, new(Digest.Of([8])), world.Ledger.Now().Plus(TimeSpan.FromDays(5)));
+        world.Ledger.Submit(new ClosePeriod(world.Ledger.State.OpenPeriodNumber));
+        await RemoveFromStateAsync(world, leg, TimeSpan.FromDays(3));
+        world.Ledger.Submit(new CancelTrip(leg.Trip));
+    }
+
+    private static (LegId Leg, Timestamp From) MissReservation(
+        CpoWorld world, bool isAtBackend = false)
+    {
+        PublicKey? key = isAtBackend ? null : new(Digest.Of([8]));
+        world.Ledger.Offer(s_reserved, key, world.Ledger.Now().Plus(TimeSpan.FromDays(5)));
         world.Ledger.Submit(new PutOcpiTariff(new(CpoWorld.Owner, "day"), s_withFee));
         (LegId leg, Timestamp from) =
-            world.Ledger.Reserve(CpoWorld.Home, reserved, new byte[32], cap: 2_000);
+            world.Ledger.Reserve(CpoWorld.Home, s_reserved, new byte[32], cap: 2_000);
         world.Pass(TimeSpan.FromHours(27));
         world.Ledger.Submit(new CancelTrip(leg.Trip));
         Assert.Equal(300, FeeOf(world, leg).Penalty.Amount);

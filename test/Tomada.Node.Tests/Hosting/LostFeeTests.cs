@@ -7,6 +7,7 @@ using Tomada.Ledger;
 using Tomada.Node.Agreements;
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
+using Tomada.Node.Configuration;
 using Tomada.Node.Hosting;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
@@ -70,9 +71,12 @@ public sealed class LostFeeTests : IAsyncDisposable
         Assert.Equal((0, 300), (told.Price?.Amount, told.Credit?.Amount));
     }
 
-    [Fact]
+    [Theory]
     [FullCheck]
-    public async Task Staff_must_lower_it_if_it_has_left_the_ledger_during_an_outage()
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Staff_must_lower_it_if_it_has_left_the_ledger_during_an_outage(
+        bool hasOnlyKeys)
     {
         await _network.StartAsync(Stop);
         LegId leg = await BackUpAndReserveAsync(Path.Combine(_network.Folder, "backup"));
@@ -81,6 +85,10 @@ public sealed class LostFeeTests : IAsyncDisposable
         await SubmitAsync(_network, _emsp, new ClosePeriod(1));
         await _network.AdvanceAsync(TimeSpan.FromDays(9));
         Assert.Empty(_emsp.Ledger.State.Of(Tables.BrokenLegs));
+        if (hasOnlyKeys)
+        {
+            KeepOnlyKeys();
+        }
 
         await _network.TickDuringAsync(_cpo.StartAsync(Stop));
         await _network.AdvanceAsync(TimeSpan.FromHours(2));
@@ -121,6 +129,19 @@ public sealed class LostFeeTests : IAsyncDisposable
         LegId leg = new(_emsp.Ledger.State.Trips.Keys.Single(), 1);
         await WaitAsync(state => state.FindLeg(leg)!.State == LegState.Confirmed);
         return leg;
+    }
+
+    private void KeepOnlyKeys()
+    {
+        string lost = Path.Combine(_network.Folder, "lost");
+        Directory.CreateDirectory(lost);
+        foreach (string path in Directory.GetFileSystemEntries(_cpo.Data))
+        {
+            if (Path.GetFileName(path) is var name and not ("keys" or NodeConfig.FileName))
+            {
+                Directory.Move(path, Path.Combine(lost, name));
+            }
+        }
     }
 
     private void Restore(string backup, bool knowsDataTime)

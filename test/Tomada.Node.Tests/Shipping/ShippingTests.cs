@@ -27,7 +27,7 @@ public sealed class ShippingTests : IAsyncDisposable
     [Fact]
     public void A_new_table_of_the_main_database_needs_a_decision() => Assert.Equal(
         [
-            "agreement_steps", "cpo_fees",
+            "agreement_steps", "cpo_fee_checks", "cpo_fees",
             "cpo_grants", "cpo_sessions", "cpo_standing", "cpo_tariffs", "device_credentials",
             "device_log", "device_proofs", "device_replies", "device_reservations",
             "dispute_statements", "driver_app", "fault_reports", "last_restore", "lost_times",

@@ -109,6 +109,10 @@ export const t = texts({
     'Lower a no-show fee of {amount} to zero, because {company} does not owe it',
     'Reduza a zero uma taxa de não comparecimento de {amount}, pois {company} não a deve',
   ],
+  'do.checkFees': [
+    'Check older no-show fees with your partners, because this node’s history has a gap',
+    'Confira com seus parceiros as taxas antigas de não comparecimento, pois o histórico deste nó tem uma lacuna',
+  ],
   'do.refundPartner': [
     'Set off or refund {amount} to the roaming partner {company}',
     'Abata ou devolva {amount} ao parceiro de roaming {company}',

@@ -9,7 +9,8 @@ namespace Tomada.Node.Storage.History;
 /// that contains it, so that it never takes an archived CDR for one that was not reported.
 /// </summary>
 /// <param name="index">Holds the batches. Null where nothing is ever archived.</param>
-public sealed class ArchiveReader(HistoryIndex? index)
+/// <param name="chain">Shows when a gap ended. Without it, every gap counts.</param>
+public sealed class ArchiveReader(HistoryIndex? index, ChainStore? chain = null)
 {
     public static ArchiveReader None { get; } = new(null);
 
@@ -63,6 +64,20 @@ public sealed class ArchiveReader(HistoryIndex? index)
     /// </summary>
     public bool HasGaps(LedgerState state) => ListMissing(state).Count > 0;
 
+    /// <summary>Returns whether a missing batch can have a fee of a time, or a later one.</summary>
+    public bool MayLackArchivedFees(LedgerState state, Timestamp from)
+    {
+        if (index is null || !HasGaps(state))
+        {
+            return false;
+        }
+
+        // The index has the batch of every block that the node executed.
+        index.WaitUntilWritten();
+        return index.Holes(HistoryPart.Retired, state.Height) is not [.., var last]
+            || PastFees.MayEndAfter(chain, last, from.UnixMs);
+    }
+
     /// <summary>Returns the state with a CPO's fees of a time that have left the ledger.</summary>
     public LedgerState IncludePastFees(LedgerState state, CompanyId cpo, TimeWindow time) =>
         index is not null && PastFees.MayExist(state, time.From)
@@ -76,11 +91,16 @@ public sealed class ArchiveReader(HistoryIndex? index)
             ? Archive.ViewPastFees(state, [trip])
             : state;
 
-    /// <summary>Returns whether the history can lack fees since a time.</summary>
-    public bool MayLackPastFees(LedgerState state, Timestamp from) =>
-        index is not null && PastFees.MayExist(state, from)
-        && new[] { HistoryPart.Retired, HistoryPart.Charges }
-            .Any(part => new HistoryView(state, index).Holes(part).Count > 0);
+    /// <summary>Returns whether the history can lack a CPO's fees since a time.</summary>
+    public bool MayLackPastFees(LedgerState state, CompanyId cpo, Timestamp from) =>
+        index is not null && PastFees.MayBeMissing(new(state, index), chain, cpo, from);
+
+    /// <summary>Returns when a CPO last changed or renewed the offer of an EVSE before a time.
+    /// </summary>
+    public Timestamp? FindLastOffer(LedgerState state, CompanyId cpo, Timestamp before) =>
+        index is null
+            ? null
+            : new HistoryView(state, index).Read(db => DayRows.FindLastOffer(db, cpo, before));
 
     /// <summary>Returns a batch, or null if this node lacks it.</summary>
     public BatchContent? ReadBatch(int batch) =>

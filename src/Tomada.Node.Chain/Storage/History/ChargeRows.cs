@@ -99,8 +99,9 @@ internal static class ChargeRows
     public static List<long> OfFees(SqliteConnection connection, CompanyId creditor, int period) =>
         // The plus sign keeps SQLite from reading all of the company's CDRs through their index.
         connection.Select(
-            "SELECT source FROM charges WHERE period = ?1 AND kind = ?2 AND +creditor = ?3",
-            row => row.GetInt64(0), period, (int)ChargeKind.Fee, creditor.Value);
+            "SELECT source, kind, debtor, creditor, sha256 FROM charges "
+            + "WHERE period = ?1 AND kind = ?2 AND +creditor = ?3",
+            row => ReadSource(row, period), period, (int)ChargeKind.Fee, creditor.Value);
 
     /// <summary>Lists the sources of a company's charges in some periods, newest first.</summary>
     public static List<long> OfCompany(
@@ -198,13 +199,15 @@ internal static class ChargeRows
         WHERE {column} = ?1 AND period = ?2 AND source > ?3 AND source < ?4
         GROUP BY source ORDER BY source DESC LIMIT ?5
         """,
-        found =>
-        {
-            Row row = new(period, found.GetInt32(1), found.GetString(2), found.GetString(3));
-            RowHash.Check("charges", row.KeyOf(found.GetInt64(0)), [], found.Blob(4));
-            return found.GetInt64(0);
-        },
+        found => ReadSource(found, period),
         value, period, sources.Above, sources.Below, max);
+
+    private static long ReadSource(SqliteDataReader found, int period)
+    {
+        Row row = new(period, found.GetInt32(1), found.GetString(2), found.GetString(3));
+        RowHash.Check("charges", row.KeyOf(found.GetInt64(0)), [], found.Blob(4));
+        return found.GetInt64(0);
+    }
 
     private readonly record struct Row(int Period, int Kind, string Debtor, string Creditor)
     {

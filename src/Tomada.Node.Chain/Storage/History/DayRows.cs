@@ -132,6 +132,13 @@ internal static class DayRows
         return (last is null ? [] : ReadOffers(connection, since, after, last), last);
     }
 
+    /// <summary>Returns the time of a company's last row before a time, or null.</summary>
+    public static Timestamp? FindLastOffer(
+        SqliteConnection connection, CompanyId company, Timestamp before) =>
+        // The digit 0 follows the slash that ends the company's part of an ID.
+        ReadOffers(connection, before, $"{company}/", $"{company}0")
+            .Where(each => each.At < before).Max(each => (Timestamp?)each.At);
+
     private static List<OfferChange> ReadOffers(
         SqliteConnection connection, Timestamp since, string after, string last) =>
         connection.Select(

@@ -75,6 +75,20 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
             : Index.Holes(part, State.Height);
     }
 
+    /// <summary>Lists the gaps that ended after a company's first admission, or else all.</summary>
+    public List<MissingBlocks> Holes(HistoryPart part, CompanyId? company)
+    {
+        List<MissingBlocks> gaps = Holes(part);
+        if (company is not null
+            && !State.Genesis.Draft.Founders.Any(each => each.Member.Company == company))
+        {
+            gaps.RemoveAll(gap => !State.MemberHistory.Any(each =>
+                each.Key <= gap.To && each.Value.Change.Joining?.Member.Company == company));
+        }
+
+        return gaps;
+    }
+
     /// <summary>A settlement period; null when it never was.</summary>
     public Period? Period(int number) => State.Periods.GetValueOrDefault(number)
         ?? Retired(HistoryRows.Period, HistoryRows.KeyOf(number));

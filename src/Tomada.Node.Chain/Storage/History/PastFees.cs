@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Tomada.Ledger;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Storage.History;
@@ -17,6 +18,36 @@ internal sealed class PastFees
     /// </summary>
     public static bool MayExist(LedgerState state, Timestamp from) =>
         from.UnixMs + LedgerLimits.EndedStaysMs <= state.Time.UnixMs;
+
+    /// <summary>Returns whether a gap in the history can hide such a fee of a CPO.</summary>
+    public static bool MayBeMissing(
+        HistoryView history, ChainStore? chain, CompanyId cpo, Timestamp from)
+    {
+        // A fee is found through the proposal of its trip, which can be a horizon older.
+        long proposedMs = from.UnixMs - history.State.Rules.HorizonMs;
+        return MayExist(history.State, from)
+            && (history.Holes(HistoryPart.Charges).Count > 0
+                || HasGapSince(HistoryPart.Retired, from.UnixMs + LedgerLimits.EndedStaysMs)
+                || HasGapSince(HistoryPart.Entries, proposedMs));
+
+        bool HasGapSince(HistoryPart part, long ms) =>
+            history.Holes(part, cpo).Exists(gap => MayEndAfter(chain, gap, ms));
+    }
+
+    /// <summary>Returns whether a gap can have a block of a time, or a later one.</summary>
+    public static bool MayEndAfter(ChainStore? chain, MissingBlocks gap, long ms)
+    {
+        try
+        {
+            return chain?.ReadBlocks(gap.To, 1) is not [var next]
+                || BlockView.Of(next).Seal.Time.UnixMs >= ms;
+        }
+        catch (StoreCorruptException)
+        {
+            // The block is now queued for repair.
+            return true;
+        }
+    }
 
     public static bool HasLeft(LedgerState state, TripId id) =>
         !state.Trips.ContainsKey(id) && Archive.Find(state, id).Count == 0;

@@ -73,8 +73,8 @@ internal sealed class CdrBilling(
             await ListUnpricedAsync(stored);
         }
 
-        string? whyRetry = await NoShowFees.CreditAsync(context, cpo.Fees, charge, stored);
-        return session is null ? ChargeReports.NoRoom : whyRetry;
+        await NoShowFees.CreditAsync(context, cpo.LateHolders, charge, stored);
+        return session is null ? ChargeReports.NoRoom : null;
     }
 
     /// <summary>Returns whether a CDR and its session name two cards, whichever came first.

@@ -301,7 +301,6 @@ internal sealed class ChargeIntake(
             }
 
             string verb = stored.Credits is null ? "bill it" : "carry out this credit";
-            verb = why == NoShowFees.Waiting ? "finish checking it against no-show fees" : verb;
             ReceivedObjects.MarkWaiting(db, stored);
             context.Problems.Raise(db, new OcpiProblem(
                 stored.Connection, WaitingProblem, stored.Name,

@@ -95,11 +95,19 @@ internal static class CpoLimits
     /// <summary>Most such fees that staff see at once. The oldest come first.</summary>
     public const int FeesReportedMax = 20;
 
-    /// <summary>How long after a loss of data a CPO waits for missing parts of its history, which
-    /// may contain no-show fees of the lost time.</summary>
-    public static TimeSpan LostFeesSoughtFor { get; } = TimeSpan.FromDays(100);
+    /// <summary>How often no-show fees are checked again while the history has a gap.</summary>
+    public static TimeSpan FeeCheckInterval { get; } = TimeSpan.FromHours(1);
 
-    /// <summary>How many days before a restore it searches the archive for those fees.</summary>
+    /// <summary>How long such a check is repeated.</summary>
+    public static TimeSpan FeeChecksRepeatedFor { get; } = TimeSpan.FromDays(100);
+
+    /// <summary>How long such a check may take before staff see it.</summary>
+    public static TimeSpan FeeCheckDelayMax { get; } = TimeSpan.FromHours(6);
+
+    /// <summary>How long after its first attempt, or a start of the node, staff see it.</summary>
+    public static TimeSpan FeeGapReportedFor { get; } = TimeSpan.FromDays(7);
+
+    /// <summary>How many days before a restore the archive is searched for lost fees.</summary>
     public const int LostFeeDaysMax = 100;
 
     /// <summary>How long an offline authorization is valid, in wall time.</summary>

@@ -58,9 +58,10 @@ internal sealed class CpoService
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
         Fees = new FeeCredits(ledger, Store, Holders, wall);
+        LateHolders = new LateHolders(ledger, Store, Fees);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers,
-            new LateHolders(ledger, Fees));
+            LateHolders);
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
         Review = new SessionReview(ledger, _book, pricing, cards, checks, _billing);
         calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));
@@ -106,6 +107,8 @@ internal sealed class CpoService
 
     public FeeCredits Fees { get; }
 
+    public LateHolders LateHolders { get; }
+
     /// <summary>Sends the commands for all other EVSEs to the company's stations.</summary>
     public void AttachStations(ICpoStations stations) => _stations.Stations = stations;
 
@@ -131,6 +134,7 @@ internal sealed class CpoService
         HashSet<Digest> old = restoredAt is null ? [] : [.. ListUnbooked().Select(x => x.Id)];
         tasks.Add(Worker.Loop("CPO database", WriteAsync));
         tasks.Add(Fees.CreateWorker());
+        tasks.Add(LateHolders.CreateWorker());
         tasks.Add(new Worker("CPO pruning", async _ => Due.In(
             await Task.Run(
                 () => Store.Prune(_ledger.State().TimeLessOutages(_ledger.Now())),

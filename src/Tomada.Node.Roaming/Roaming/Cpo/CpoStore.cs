@@ -36,7 +36,7 @@ internal readonly record struct ActiveSince(Timestamp Ledger, long WallMs);
 internal sealed record RecordedDay(int Day, long Sessions, long EnergyWh, Money? Revenue);
 
 /// <summary>
-/// Stores sessions, unused authorizations, pinned tariffs and fees to credit in the node's
+/// Stores sessions, unused authorizations, pinned tariffs and open no-show fees in the node's
 /// database. Writes keep their order, and many share one sync. Each task completes when its write
 /// is on disk.
 /// </summary>
@@ -47,6 +47,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private const string Tariffs = "cpo_tariffs";
     private const string Standing = "cpo_standing";
     private const string Fees = "cpo_fees";
+    private const string FeeChecks = "cpo_fee_checks";
 
     private readonly UnsavedProgress<Digest, CpoSession> _unsaved =
         new(CpoLimits.ProgressSaveInterval);
@@ -110,6 +111,10 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         CREATE TABLE cpo_fees (
             id TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
         """,
+        """
+        CREATE TABLE cpo_fee_checks (
+            id TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+        """,
     ])
     {
         LargeTables = [Sessions],
@@ -147,14 +152,8 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     });
 
     /// <summary>Queues a tariff. It is on disk with any later write.</summary>
-    public void Save(Digest hash, TariffContent tariff) => _ = EnqueueAsync(connection =>
-    {
-        string id = hash.ToString();
-        byte[] bytes = TariffContent.Codec.Encode(tariff);
-        connection.Execute(
-            "INSERT OR IGNORE INTO cpo_tariffs VALUES (?1, ?2, ?3)",
-            id, bytes, RowHash.Of(Tariffs, id, bytes));
-    });
+    public void Save(Digest hash, TariffContent tariff) =>
+        _ = AddAsync(Tariffs, $"{hash}", TariffContent.Codec.Encode(tariff));
 
     /// <summary>Stores a standing voucher for the sessions that start within a time.</summary>
     public Task SaveAsync(SignedStanding signed, Timestamp from, Timestamp keepUntil) =>
@@ -170,19 +169,20 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         });
 
     /// <summary>Stores a no-show fee that must be credited.</summary>
-    public Task SaveAsync(BrokenLeg fee) => EnqueueAsync(connection =>
-    {
-        string id = fee.Leg.ToString();
-        byte[] bytes = BrokenLeg.Codec.Encode(fee);
-        connection.Execute(
-            "INSERT OR IGNORE INTO cpo_fees VALUES (?1, ?2, ?3)",
-            id, bytes, RowHash.Of(Fees, id, bytes));
-    });
+    public Task SaveAsync(BrokenLeg fee) =>
+        AddAsync(Fees, $"{fee.Leg}", BrokenLeg.Codec.Encode(fee));
 
-    public Task RemoveFeeAsync(LegId leg) => EnqueueAsync(
-        connection => connection.Execute("DELETE FROM cpo_fees WHERE id = ?1", leg.ToString()));
+    public Task RemoveFeeAsync(LegId leg) => RemoveAsync(Fees, $"{leg}");
 
     public List<BrokenLeg> ListFees() => Read(Fees, BrokenLeg.Codec, "TRUE");
+
+    /// <summary>Stores a check that must be repeated. An earlier one with its ID stays.</summary>
+    public Task SaveAsync(FeeCheck check) =>
+        AddAsync(FeeChecks, $"{check.Id}", FeeCheck.Codec.Encode(check));
+
+    public Task RemoveAsync(FeeCheck check) => RemoveAsync(FeeChecks, $"{check.Id}");
+
+    public List<FeeCheck> ListFeeChecks() => Read(FeeChecks, FeeCheck.Codec, "TRUE");
 
     /// <summary>Finds the newest standing voucher that was known and valid at a time.</summary>
     public SignedStanding? FindStanding(CompanyId home, Currency currency, Timestamp at) => Read(
@@ -311,6 +311,13 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             $"SELECT id, bytes, sha256 FROM {table} WHERE {where}",
             row => Decode(table, codec, row),
             values));
+
+    private Task AddAsync(string table, string id, byte[] bytes) => EnqueueAsync(db => db.Execute(
+        $"INSERT OR IGNORE INTO {table} VALUES (?1, ?2, ?3)",
+        id, bytes, RowHash.Of(table, id, bytes)));
+
+    private Task RemoveAsync(string table, string id) =>
+        EnqueueAsync(db => db.Execute($"DELETE FROM {table} WHERE id = ?1", id));
 
     private void Write(SqliteConnection connection, CpoSession session)
     {

@@ -26,8 +26,11 @@ internal sealed class FeeCredits
     {
         (_ledger, _store, _holders, _wall) = (ledger, store, holders, wall);
         _submitter = new(ledger);
+        Gaps = new(ledger, wall);
         store.ListFees().ForEach(Keep);
     }
+
+    public FeeGaps Gaps { get; }
 
     /// <summary>Returns what is left of a fee after the credits in the history, including those
     /// outside the ledger. It returns null if the history lacks the fee.</summary>
@@ -51,18 +54,31 @@ internal sealed class FeeCredits
     /// </summary>
     public bool TrySettle(LegId leg, LegWatch watch)
     {
+        string check = $"reservation {leg}";
         if (_ledger.Archive.TryInclude(_ledger.State(), leg.Trip) is not { } state)
         {
+            Gaps.Wait(check, watch.UsableAt);
             return false;
         }
 
         // After a long outage the fee can have left the ledger. LostFees covers only the outage.
-        bool isExcused = watch is not { Denied: null, Excuse: LegExcuse.None };
-        state = isExcused ? _ledger.Archive.IncludePastFees(state, leg.Trip) : state;
+        if (state.FindLeg(leg) is null && watch is not { Denied: null, Excuse: LegExcuse.None })
+        {
+            // The device handlers call this several times a second.
+            bool mustRepeat = Gaps.IsResting(check) || Gaps.Search(
+                check, state, watch.UsableAt, since: watch.UsableAt,
+                () => state = _ledger.Archive.IncludePastFees(state, leg.Trip));
+            if (mustRepeat && state.FindLeg(leg) is null)
+            {
+                return false;
+            }
+        }
+
+        Gaps.End(check);
         if (state.FindLeg(leg) is null)
         {
             // After a restore, the ledger can be behind the watches.
-            return state.Time >= watch.UsableAt && !(isExcused && AwaitsHistory(state, watch));
+            return state.Time >= watch.UsableAt;
         }
 
         IEnumerable<CpoSession> sessions = _holders.ListPossible(_ledger, leg);
@@ -80,7 +96,8 @@ internal sealed class FeeCredits
         .Where(each => _wall.GetElapsedTime(each.Since) >= CpoLimits.FeeCreditDelayMax)
         .OrderBy(each => (each.Fee.At, each.Fee.Leg))
         .Take(CpoLimits.FeesReportedMax)
-        .Select(Describe);
+        .Select(Describe)
+        .Concat(Gaps.CheckHealth());
 
     private static HealthFinding Describe(Waiting waiting)
     {
@@ -93,10 +110,6 @@ internal sealed class FeeCredits
             Duty = new("creditFee", $"sessions/{fee.Leg}", fee.Home, waiting.Owed),
         };
     }
-
-    private bool AwaitsHistory(LedgerState state, LegWatch watch) =>
-        state.Time.Since(watch.UsableAt) < CpoLimits.LostFeesSoughtFor
-        && _ledger.Archive.MayLackPastFees(state, watch.UsableAt);
 
     private void Keep(BrokenLeg fee) =>
         _fees.TryAdd(fee.Leg, new(fee, fee.Penalty, _wall.GetTimestamp()));

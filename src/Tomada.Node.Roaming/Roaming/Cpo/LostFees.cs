@@ -48,24 +48,57 @@ internal sealed class LostFees(
             return Due.In(CpoLimits.RetryMax);
         }
 
-        // Without a start, the search would cover every period since the network began.
-        bool hasPast = lost.From != default;
-        bool hasGaps = ledger.Archive.HasGaps(state)
-            || (hasPast && ledger.Archive.MayLackPastFees(state, lost.From));
-        state = hasPast ? ledger.Archive.IncludePastFees(state, ledger.Self, lost) : state;
-        foreach (LegId leg in ListFees(state, lost).Distinct())
+        List<(LedgerState View, LegId Leg)> found = [];
+        bool mustRepeat = credits.Gaps.Search(
+            $"the outage that ended at {lost.Until}", state, FindPastStart(state, lost),
+            since: lost.Until, () => found.AddRange(Search(state, lost)));
+        foreach ((LedgerState view, LegId leg) in found)
         {
-            LedgerState view = ledger.Archive.Include(state, leg.Trip);
-            if (NoShowPolicy.FindLostCredit(view, leg, lost) is not null && IsAffected(view, leg))
-            {
-                await credits.AddAsync(view, leg);
-            }
+            await credits.AddAsync(view, leg);
         }
 
-        TimeSpan waited = wall.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(_untilMs);
-        return hasGaps && waited < CpoLimits.LostFeesSoughtFor
-            ? Due.In(CpoLimits.ArchiveWait)
-            : Finish();
+        return mustRepeat ? Due.In(CpoLimits.FeeCheckInterval) : Finish();
+    }
+
+    /// <summary>
+    /// Returns from when the fees that have left the ledger are checked. The last offer of a node
+    /// without any data shows that it still ran. It has lost the watches of one grace period more.
+    /// </summary>
+    private Timestamp FindPastStart(LedgerState state, TimeWindow lost)
+    {
+        if (lost.From != default)
+        {
+            return lost.From;
+        }
+
+        Timestamp foundAt = state.Clock.ToLedger(new(time.AtMs));
+        if (ledger.Archive.FindLastOffer(state, ledger.Self, foundAt) is { } last)
+        {
+            return new(last.UnixMs - state.Rules.SessionGraceMs);
+        }
+
+        GenesisDraft genesis = state.Genesis.Draft;
+        ConcludedChange? admission = state.MemberHistory.Values
+            .FirstOrDefault(each => each.Change.Joining?.Member.Company == ledger.Self);
+        return admission is null || genesis.Founders.Any(x => x.Member.Company == ledger.Self)
+            ? genesis.Time
+            : admission.At;
+    }
+
+    private IEnumerable<(LedgerState View, LegId Leg)> Search(LedgerState state, TimeWindow lost)
+    {
+        // A history that is still being rebuilt can show a start that is far too early.
+        Timestamp pastFrom = FindPastStart(state, lost);
+        if (lost.From != default || !ledger.Archive.MayLackPastFees(state, ledger.Self, pastFrom))
+        {
+            state = ledger.Archive.IncludePastFees(state, ledger.Self, new(pastFrom, lost.Until));
+        }
+
+        return
+            from leg in ListFees(state, lost).Distinct()
+            let view = ledger.Archive.Include(state, leg.Trip)
+            where NoShowPolicy.FindLostCredit(view, leg, lost) is not null && IsAffected(view, leg)
+            select (view, leg);
     }
 
     private Timestamp FindStart(LedgerState state)

@@ -348,10 +348,7 @@ internal sealed class SessionWorker(
         }
 
         // A session that is too late to bill still shows that its driver came.
-        if (!await holders.CreditAsync(known))
-        {
-            return false;
-        }
+        await holders.CreditAsync(known);
 
         // Staff may have decided again during the call, even if they changed only the amount.
         // Otherwise the cap is now final, and may end a hold.
