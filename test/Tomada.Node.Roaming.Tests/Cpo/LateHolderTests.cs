@@ -79,9 +79,9 @@ public class LateHolderTests
         Assert.Empty(await ListNoticesAsync(world, CpoLimits.FeeCheckInterval));
         Assert.Equal(
             [
-                $"The node cannot check the no-show fees for the session of br-bbb at br-aaa/dc-1 "
+                "The node cannot check the no-show fees for the session of br-bbb at br-aaa/dc-1 "
                 + $"that began at {from}, because its history has a gap. If the gap stays, ask "
-                + "your partners whether they paid fees for that time.",
+                + $"your partners which fees they paid since {from}.",
             ],
             await ListNoticesAsync(world, CpoLimits.FeeCheckDelayMax));
         world.Receive(batch);
@@ -130,6 +130,29 @@ public class LateHolderTests
     }
 
     [Fact]
+    public async Task A_node_without_any_data_waits_for_a_batch_from_before_its_last_offer()
+    {
+        await using CpoWorld world = new(rules: Rules.Default with { ArchiveThreshold = 0 });
+        (LegId leg, _) = MissReservation(world);
+        BatchContent batch = await ArchiveAsync(world, leg);
+        long archived = world.Ledger.State.Height;
+        world.Pass(TimeSpan.FromDays(2));
+        RenewOffer(world);
+        long backMs = world.Ledger.State.Time.UnixMs + 1;
+        world.Pass(TimeSpan.FromMinutes(1));
+        world.Ledger.Submit(new CancelTrip(leg.Trip));
+        world.IndexHistory(without: archived);
+
+        await world.CreditLostFeesAsync(new LostTime(backMs, UntilMs: backMs));
+
+        Assert.Single(world.LostTimes.List());
+        world.Receive(batch);
+        await ListNoticesAsync(world, CpoLimits.FeeCheckInterval);
+        await world.WaitForCreditsAsync();
+        Assert.Equal(0, OwedOf(world, leg));
+    }
+
+    [Fact]
     public async Task A_check_waits_for_a_ledger_that_is_behind_it()
     {
         await using CpoWorld world = new();
@@ -146,9 +169,9 @@ public class LateHolderTests
     public async Task A_watch_whose_fee_is_in_a_gap_is_reported_until_the_gap_closes()
     {
         await using CpoWorld world = new();
-        (LegId leg, Timestamp from) = MissReservation(world);
+        (LegId leg, _) = MissReservation(world);
         await RetireAsync(world, leg);
-        LegWatch came = new LegWatch(from, null).With(LegExcuse.Came);
+        LegWatch came = new LegWatch(UsableAt: default, null).With(LegExcuse.Came);
 
         Assert.False(world.Cpo.Fees.TrySettle(leg, came));
         Assert.Contains(
@@ -209,9 +232,7 @@ public class LateHolderTests
         long lastOffer = world.Ledger.State.Height + 1;
         if (hasRunLater)
         {
-            Assert.True(world.Ledger.Submit(new SetEvseAvailability(
-                s_reserved, Availability.Available, world.Ledger.Now().Plus(TimeSpan.FromDays(5))))
-                .Outcome!.IsApplied);
+            RenewOffer(world);
         }
 
         await RetireAsync(world, leg);
@@ -424,6 +445,13 @@ public class LateHolderTests
         world.Pass(after);
         await world.SettleAsync();
         return [.. world.Cpo.Fees.Gaps.CheckHealth().Select(each => each.Message)];
+    }
+
+    private static void RenewOffer(CpoWorld world)
+    {
+        SetEvseAvailability offer =
+            new(s_reserved, Availability.Available, world.Ledger.Now().Plus(TimeSpan.FromDays(5)));
+        Assert.Equal(Outcome.Applied, world.Ledger.Submit(offer).Outcome);
     }
 
     private static Task RemoveFromStateAsync(CpoWorld world, LegId leg, TimeSpan step) =>

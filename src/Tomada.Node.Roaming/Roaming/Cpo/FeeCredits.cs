@@ -54,10 +54,13 @@ internal sealed class FeeCredits
     /// </summary>
     public bool TrySettle(LegId leg, LegWatch watch)
     {
+        // An EVSE that was never usable leaves no time in the watch.
+        Timestamp now = _ledger.Now();
+        Timestamp from = new[] { watch.UsableAt, now.Plus(-CpoLimits.FeeChecksRepeatedFor) }.Max();
         string check = $"reservation {leg}";
         if (_ledger.Archive.TryInclude(_ledger.State(), leg.Trip) is not { } state)
         {
-            Gaps.Wait(check, watch.UsableAt);
+            Gaps.Wait(check, from);
             return false;
         }
 
@@ -66,7 +69,7 @@ internal sealed class FeeCredits
         {
             // The device handlers call this several times a second.
             bool mustRepeat = Gaps.IsResting(check) || Gaps.Search(
-                check, state, watch.UsableAt, since: watch.UsableAt,
+                check, state, from, since: now,
                 () => state = _ledger.Archive.IncludePastFees(state, leg.Trip));
             if (mustRepeat && state.FindLeg(leg) is null)
             {

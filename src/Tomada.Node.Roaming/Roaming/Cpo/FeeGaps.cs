@@ -71,12 +71,12 @@ internal sealed class FeeGaps(HandlerLedger ledger, TimeProvider wall)
             yield break;
         }
 
+        (string check, Timestamp oldest) = late.MinBy(each => each.From);
         string others = late.Length == 1 ? "" : $", and {late.Length - 1} later ones";
         yield return new(
             HealthCodes.RebateOpen, "no-show-fees",
-            $"The node cannot check the no-show fees for {late.MinBy(each => each.From).Check}"
-            + $"{others}, because its history has a gap. If the gap stays, ask your partners "
-            + "whether they paid fees for that time.")
+            $"The node cannot check the no-show fees for {check}{others}, because its history has "
+            + $"a gap. If the gap stays, ask your partners which fees they paid since {oldest}.")
         {
             Duty = new("checkFees", "settings/health"),
         };

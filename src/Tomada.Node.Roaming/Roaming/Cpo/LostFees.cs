@@ -48,6 +48,8 @@ internal sealed class LostFees(
             return Due.In(CpoLimits.RetryMax);
         }
 
+        // Without a start, every archived fee is credited, however old its batch is.
+        bool lacksBatch = lost.From == default && ledger.Archive.HasGaps(state);
         List<(LedgerState View, LegId Leg)> found = [];
         bool mustRepeat = credits.Gaps.Search(
             $"the outage that ended at {lost.Until}", state, FindPastStart(state, lost),
@@ -57,7 +59,7 @@ internal sealed class LostFees(
             await credits.AddAsync(view, leg);
         }
 
-        return mustRepeat ? Due.In(CpoLimits.FeeCheckInterval) : Finish();
+        return mustRepeat || lacksBatch ? Due.In(CpoLimits.FeeCheckInterval) : Finish();
     }
 
     /// <summary>
