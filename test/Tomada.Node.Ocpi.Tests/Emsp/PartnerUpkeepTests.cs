@@ -97,7 +97,9 @@ public sealed class PartnerUpkeepTests : IAsyncDisposable
         CpoSession sold = Latest;
         Digest held = await HoldAsync();
 
-        // Written past the workers, as if the backup had come before their next step.
+        // Written past the workers, as if the backup had come before their next step. Reading the
+        // debt books the hold, which would otherwise make a worker read the session again.
+        await _world.WaitForDebtAsync(Abc, 22);
         await Own.Cpo.Store.SaveAsync(Bill(sold, 50), Bill(Latest, 140));
         string backup = Path.Combine(folder.Path, "decided");
         new BackupMaker(Own.DataDirectory, (_, _, _) => { }, TimeProvider.System).Run(backup, null);
@@ -105,8 +107,9 @@ public sealed class PartnerUpkeepTests : IAsyncDisposable
         RestoreTests.Restore(Own, backup, null);
         await Own.StartAsync();
 
-        await Eventually.UntilAsync(() => Own.Cpo.Store.ReadOpen().Count == 0);
+        // It must be held from the start, before a worker can book it.
         Assert.Equal((CpoState.Held, HoldCode.MayBeInvoiced), (Latest.State, Latest.MainCause));
+        await Eventually.UntilAsync(() => Own.Cpo.Store.ReadOpen().Count == 0);
         await Eventually.UntilAsync(async () => (await ReadAsync()).Months.Length > 0);
         Assert.Equal(11, Assert.Single((await ReadAsync()).Payments).Total.Amount);
         await _world.WaitForDebtAsync(Abc, 11);

@@ -121,6 +121,23 @@ internal sealed class CpoService
         each.Request?.Home == _ledger.Self
         || (each is { Decided: not null, IsEndSent: false } && each.IsOffLedger(_ledger.Self)));
 
+    /// <summary>
+    /// Holds the unbooked sales whose invoice a restore may have lost. Call it before the workers
+    /// for sessions and bills start, or they could book such a sale while it is being held.
+    /// </summary>
+    public async Task HoldUnbookedAsync()
+    {
+        try
+        {
+            await Task.WhenAll(ListUnbooked().Select(each => _book.UpdateAsync(
+                each.Id, now => _billing.DoubtInvoice(now!, isDecisionOld: true))));
+        }
+        catch (OperationCanceledException)
+        {
+            // A write has failed. The database's worker stops the node with the cause.
+        }
+    }
+
     /// <summary>Adds the service's workers. A failure is a defect or a failed disk.</summary>
     /// <param name="tasks">Runs them.</param>
     /// <param name="restoredAt">When a restore last lost sessions; null if none did.</param>
@@ -131,7 +148,6 @@ internal sealed class CpoService
             tasks.Add(_lost.CreateWorker(at));
         }
 
-        HashSet<Digest> old = restoredAt is null ? [] : [.. ListUnbooked().Select(x => x.Id)];
         tasks.Add(Worker.Loop("CPO database", WriteAsync));
         tasks.Add(Fees.CreateWorker());
         tasks.Add(LateHolders.CreateWorker());
@@ -143,14 +159,10 @@ internal sealed class CpoService
                 : CpoLimits.PruneInterval)));
         tasks.Add(
             new Worker("CPO holds", new HoldWorker(_ledger, Wall, _book, _billing).StepAsync));
-        tasks.Add(Worker.Reader("CPO sessions", _book.Opened, async (id, _) =>
+        tasks.Add(Worker.Reader("CPO sessions", _book.Opened, (id, _) =>
         {
-            if (old.Remove(id))
-            {
-                await _book.UpdateAsync(id, x => _billing.DoubtInvoice(x!, isDecisionOld: true));
-            }
-
             tasks.Add(new Worker($"CPO session {id.ToShortString()}", _createWorker(id).StepAsync));
+            return Task.CompletedTask;
         }));
     }
 

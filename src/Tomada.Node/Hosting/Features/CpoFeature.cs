@@ -55,6 +55,7 @@ internal sealed class CpoFeature(
         if (restoredAt is not null)
         {
             await emsp.Outside.BackdateAsync(service.ListUnbooked(), store.Holds.Restore!.DataAt);
+            await service.HoldUnbookedAsync();
         }
 
         service.AddWorkers(tasks, restoredAt);
