@@ -3,6 +3,7 @@ using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.OcpiSimulator;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Tests.Cpo;
 
@@ -196,6 +197,9 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         OcpiAnswer all = await _world.A.Control.OcpiAsync(OcpiWorld.Stop);
         Assert.Equal(1, all.Connections.Single().IgnoredCdrs);
 
+        // Both this session and the previous one at the EVSE move to their authorization.
+        Timestamp free = (await _world.WaitForAsync(101)).Period.Until;
+        await Eventually.UntilAsync(() => _world.A.Ledger.Now() > free);
         await TapAsync(Never, "LOC2-1");
         await BillAsync(With(Cdr(-3, 0.105m, "LOC2-1", seconds: 1), ("cdr_token", token)));
     }
