@@ -65,7 +65,7 @@ internal sealed class FeeGaps(HandlerLedger ledger, TimeProvider wall)
             select (each.Key, each.Value.From),
         ];
 
-        // A company without EVSEs has no fees, whatever its history lacks.
+        // A company that is only an eMSP must not be told to look for fees.
         if (late.Length == 0 || !ledger.State().Evses.Keys.Any(x => x.Company == ledger.Self))
         {
             yield break;
