@@ -1,4 +1,5 @@
 using CsCheck;
+using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using static Tomada.Charging.Tests.Site;
@@ -7,6 +8,10 @@ namespace Tomada.Charging.Tests;
 
 public class TotalTests
 {
+    private static readonly Fixed s_freeAtFirst = new(new OcpiElement(
+        [new(PriceDimension.ParkingTime, 60_000_000, null, 1)],
+        new PriceRestrictions { MinDurationS = 10 * 60 }));
+
     private readonly Site _site = new(isBackend: true);
 
     [Theory]
@@ -160,6 +165,78 @@ public class TotalTests
             session, costs, _ => session.Offer! with { Connector = otherPrice });
 
         Assert.Equal((Brl(2_000), isHeld), (session.Cost, why is not null));
+    }
+
+    [Theory]
+    [InlineData(null, true, 200, null)]
+    [InlineData(null, false, 1_200, HoldCode.OrderChangesPrice)]
+    [InlineData(1_200, true, 1_200, null)]
+    [InlineData(1_200, false, 1_200, null)]
+    public void Summed_times_count_in_their_cheapest_order_unless_a_total_shows_the_price(
+        int? total, bool canLower, long cost, HoldCode? held)
+    {
+        CpoSession session = Summed(total is { } amount ? Brl(amount) : null);
+
+        session = TotalPolicy.Apply(session, s_freeAtFirst, canLower);
+
+        Assert.Equal(Brl(cost), session.Cost);
+        Assert.Equal(held, TotalPolicy.WhyHeld(session, s_freeAtFirst)?.Code);
+        CdrTerms stored = CdrTerms.Codec.Decode(CdrTerms.Codec.Encode(session.Backend!.Terms!));
+        Assert.Equal(new(At(0), At(30)), Assert.Single(stored.Unordered!.Value));
+    }
+
+    [Fact]
+    public void The_cheapest_order_also_limits_more_energy_and_the_tariff_of_the_start()
+    {
+        CpoSession session = Summed(null);
+        CpoSession decided = session with { Decided = new(At(30), 10_001) };
+
+        Assert.Equal(Brl(200), TotalPolicy.Apply(decided, s_freeAtFirst).Cost);
+        Assert.Equal(Brl(200), TotalPolicy.PriceUnder(session.Offer, session, s_freeAtFirst));
+    }
+
+    [Fact]
+    public void The_cost_of_a_running_session_is_not_frozen_at_its_cheapest_order()
+    {
+        CpoSession session = Summed(null);
+        session = session with { Report = session.Report with { Reason = null } };
+
+        Assert.Null(TotalPolicy.Apply(session, s_freeAtFirst).Most);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Summed_times_move_with_a_wrong_clock(bool isCorrected)
+    {
+        // Parking is free only in the first 10 minutes of the true time.
+        DateTime start = DateTimeOffset.FromUnixTimeMilliseconds(At(60).UnixMs).UtcDateTime;
+        Fixed costs = new(new OcpiElement(
+            [new(PriceDimension.ParkingTime, 60_000_000, null, 1)],
+            new PriceRestrictions
+            {
+                StartTime = TimeOnly.FromDateTime(start.AddMinutes(10)),
+                EndTime = TimeOnly.FromDateTime(start),
+            }));
+        CpoSession session = Summed(null, doubtMs: 3_600_000);
+        session = isCorrected
+            ? session with { Decided = new(At(90), 10_000), Correction = new(Start: At(60)) }
+            : session;
+
+        Assert.Equal(Brl(200), TotalPolicy.Apply(session, costs).Cost);
+    }
+
+    /// <summary>One period has 18 minutes of charging and 12 of parking.</summary>
+    private CpoSession Summed(Money? total, long doubtMs = 0)
+    {
+        CpoSession session =
+            Reporting(new(total, ClockDoubtMs: doubtMs, Unordered: [new(At(0), At(30))]));
+        EnergyReading[] readings = [new(At(18), 10_000), new(At(30), 10_000, TimeUse.Parking)];
+        return session with
+        {
+            Report = session.Report with { Readings = [.. readings] },
+            TimeZone = "UTC",
+        };
     }
 
     private CpoSession Reporting(CdrTerms terms, long cap = 10_000) =>

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Tomada.DeviceApi;
+using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -53,9 +55,12 @@ public sealed record LegClaim(LegSecret Key, Timestamp At, Grant? Fallback)
 /// </param>
 /// <param name="Doubt">If present, staff must decide. This is the reason.</param>
 /// <param name="Details">Its texts for the eMSP.</param>
+/// <param name="Unordered">The periods that sum several kinds of time, if no total is known.
+/// </param>
 public sealed record CdrTerms(
     Money? Total, bool IsBeforeTaxes = false, bool IsBinding = false, long ClockDoubtMs = 0,
-    HoldCause? Doubt = null, CdrDetails? Details = null)
+    HoldCause? Doubt = null, CdrDetails? Details = null,
+    ImmutableArray<TimeWindow>? Unordered = null)
 {
     // The field keeps its released form, in which a fixed sentence stands for each code.
     private static readonly Codec<HoldCause> s_doubt = Codecs.Text(1, 1_024).Convert(
@@ -71,7 +76,10 @@ public sealed record CdrTerms(
         .Field(3, "isBinding", x => x.IsBinding, Codecs.Bool)
         .Field(4, "clockDoubtMs", x => x.ClockDoubtMs, Codecs.Long(-long.MaxValue, long.MaxValue))
         .Optional(5, "doubt", x => x.Doubt, s_doubt)
-        .Optional(6, "details", x => x.Details, CdrDetails.Codec);
+        .Optional(6, "details", x => x.Details, CdrDetails.Codec)
+        .OptionalValue(
+            7, "unordered", x => x.Unordered,
+            Codecs.List(TimeWindow.Codec, 1, VoucherLimits.PeriodsMax));
 }
 
 /// <summary>What is stored only for a session that a backend reports.</summary>
@@ -79,7 +87,7 @@ public sealed record CdrTerms(
 /// <param name="Cdr">Identifies the backend's CDR, if the report comes from one.</param>
 /// <param name="Claim">Present if a reservation pays.</param>
 /// <param name="Most">The limit of <see cref="TotalPolicy"/>, if it is below the price.</param>
-/// <param name="Terms">Present if the report comes from a CDR, or its start is in doubt.</param>
+/// <param name="Terms">Present if the report comes from a CDR, or its times are in doubt.</param>
 public sealed record BackendFacts(
     BackendStage Stage, Digest? Cdr = null, LegClaim? Claim = null, Money? Most = null,
     CdrTerms? Terms = null)
@@ -96,6 +104,6 @@ public sealed record BackendFacts(
 /// <param name="Report">The session's times and energy.</param>
 /// <param name="Stage">Any but <see cref="BackendStage.Overdue"/>.</param>
 /// <param name="Cdr">Identifies the backend's CDR, if the report comes from one.</param>
-/// <param name="Terms">Present if the report comes from a CDR, or its start is in doubt.</param>
+/// <param name="Terms">Present if the report comes from a CDR, or its times are in doubt.</param>
 public sealed record BackendReport(
     ReportRequest Report, BackendStage Stage, Digest? Cdr = null, CdrTerms? Terms = null);

@@ -185,7 +185,7 @@ public static class BillingPolicy
     /// <summary>Returns a cause if the voucher's tariff costs more than the start's.</summary>
     internal static HoldCause? WhyLaterTariff(CpoSession session, SessionCosts costs) =>
         session is { Grant: { StartOffer: { } first } grant, Cost: { } cost }
-        && costs.Priced(session with { Offer = first }).Cost is { } due
+        && TotalPolicy.PriceUnder(first, session, costs) is { } due
         && (due.Currency != cost.Currency || due.Amount < cost.Amount)
             ? new(HoldCode.VoucherForLaterTariff, grant.Home, cost, due)
             : null;

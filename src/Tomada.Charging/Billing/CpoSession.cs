@@ -231,6 +231,12 @@ public sealed record CpoSession(
     /// <summary>The end and the energy that are billed.</summary>
     public EnergyReading Total => Decided ?? Last;
 
+    /// <summary>How far the readings move. If staff chose both times, the clock was wrong.
+    /// </summary>
+    internal long ShiftMs => Corrected?.Start is not null && Total.At != Last.At
+        ? Start.UnixMs - Report.StartedAt.UnixMs
+        : 0;
+
     /// <summary>Returns whether it is an ad hoc session of the CPO's own driver.</summary>
     public bool IsOffLedger(CompanyId self) => Home == self && Leg is null;
 
@@ -249,20 +255,16 @@ public sealed record CpoSession(
 
     /// <summary>
     /// Returns the billed readings, later than <see cref="Start"/> and strictly ascending in time.
-    /// There is at least one. If staff chose the energy, all readings are scaled to it. If they
-    /// chose both times, the clock was wrong, and the readings move with the start.
+    /// There is at least one. If staff chose the energy, all readings are scaled to it.
     /// </summary>
     public ImmutableArray<EnergyReading> Readings()
     {
         Timestamp start = Start;
         EnergyReading end = Total.At > start ? Total : Total with { At = new(start.UnixMs + 1) };
-        long shiftMs = Corrected?.Start is not null && Total.At != Last.At
-            ? start.UnixMs - Report.StartedAt.UnixMs
-            : 0;
         EnergyReading[] moved =
         [
             .. (Report.Readings.IsDefault ? [] : Report.Readings)
-                .Select(each => each with { At = new(each.At.UnixMs + shiftMs) }),
+                .Select(each => each with { At = new(each.At.UnixMs + ShiftMs) }),
         ];
         EnergyReading[] all = [.. moved.Where(each => each.At <= end.At)];
         EnergyReading? next = moved.FirstOrDefault(each => each.At >= end.At);

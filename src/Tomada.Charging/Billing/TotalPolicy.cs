@@ -9,7 +9,8 @@ public delegate Offer? FindOfferAt(Timestamp start);
 
 /// <summary>
 /// Limits a backend's session to its certain price: no more than the backend's own total, and no
-/// more than it would cost if its station's clock was wrong.
+/// more than it would cost if its station's clock was wrong. Without a total, time that the backend
+/// has summed counts in its cheapest order.
 /// </summary>
 public static class TotalPolicy
 {
@@ -23,25 +24,34 @@ public static class TotalPolicy
     {
         BackendFacts backend = session.Backend! with { Most = null };
         session = costs.Priced(session with { Backend = backend });
+        if (session is not { Backend.Terms: { } terms, Cost: { } price })
+        {
+            return session;
+        }
+
         CpoSession reported = session with { Decided = null };
-        if (session is { Backend.Terms: { } terms, Cost: { } price }
-            && (terms.IsBinding || (canLower && !BillsMoreThan(session, reported))))
+        List<Money?> limits = canLower ? [FindCheapestOrder(session, costs, terms)] : [];
+        if (terms.IsBinding || (canLower && !BillsMoreThan(session, reported)))
         {
             Money? asked = FindAsked(reported, costs);
             Money? moved = session.Corrected?.Start is null
                 ? FindClockPrice(reported, costs, asked, findOffer)
                 : null;
-            backend = backend with
-            {
-                Most = new[] { asked, moved, FindWithLaterTax(reported, costs, asked, findOffer) }
-                    .Where(each => each?.Currency == price.Currency)
-                    .Where(each => each?.Amount >= 0 && each?.Amount < price.Amount)
-                    .MinBy(each => each?.Amount),
-            };
+            limits.AddRange(asked, moved, FindWithLaterTax(reported, costs, asked, findOffer));
         }
 
-        return backend.Most is null ? session : costs.Priced(session with { Backend = backend });
+        Money? most = limits
+            .Where(each => each?.Currency == price.Currency)
+            .Where(each => each?.Amount >= 0 && each?.Amount < price.Amount)
+            .MinBy(each => each?.Amount);
+        return most is null
+            ? session
+            : costs.Priced(session with { Backend = backend with { Most = most } });
     }
+
+    /// <summary>Returns a session's cost under another offer, in its cheapest order.</summary>
+    public static Money? PriceUnder(Offer? offer, CpoSession session, SessionCosts costs) =>
+        PriceInCheapestOrder(session with { Offer = offer }, costs, session.Backend?.Terms);
 
     /// <summary>Returns why a session could still be overcharged, or null.</summary>
     public static HoldCause? WhyHeld(
@@ -66,6 +76,12 @@ public static class TotalPolicy
                     HoldCode.AboveBackendNetTotal, Cost: billed, Limit: limit, Total: terms.Total);
         }
 
+        if (FindCheapestOrder(session, costs, terms) is { } cheapest
+            && Exceeds(billed, cheapest, ChargingLimits.TotalDifferenceMax))
+        {
+            return new(HoldCode.OrderChangesPrice, Cost: billed, Limit: cheapest);
+        }
+
         return FindClockPrice(session, costs, asked, findOffer) is { } other
             && Exceeds(billed, other)
                 ? new(HoldCode.ClockChangesPrice, Cost: billed, Limit: other)
@@ -73,14 +89,8 @@ public static class TotalPolicy
     }
 
     /// <summary>Prices periods before and after taxes.</summary>
-    public static SessionPrice Price(OcpiTariff tariff, string timeZone, ReportedPeriods session)
-    {
-        IEnumerable<ChargingPeriod> periods = session.Periods.Zip(
-            session.Periods.Skip(1).Select(each => each.From).Append(session.End),
-            (each, until) => new ChargingPeriod(
-                new TimeWindow(each.From, until), each.Activity, each.EnergyWh));
-        return OcpiPricing.Price(tariff, new PricedSession([.. periods], false, timeZone));
-    }
+    public static SessionPrice Price(OcpiTariff tariff, string timeZone, ReportedPeriods session) =>
+        OcpiPricing.Price(tariff, session.Priced(timeZone));
 
     private static bool Exceeds(Money billed, Money limit, int by = 0) =>
         billed.Currency != limit.Currency || billed.Amount - limit.Amount > by;
@@ -120,6 +130,43 @@ public static class TotalPolicy
         bool fitsBetter = Math.Abs(PriceAt(later, costs, 0).Amount - other.Amount)
             < Math.Abs(PriceAt(session, costs, 0).Amount - total.Amount);
         return doubtMs != 0 || fitsBetter ? other : null;
+    }
+
+    private static Money? PriceInCheapestOrder(
+        CpoSession session, SessionCosts costs, CdrTerms? terms, long shiftMs = 0)
+    {
+        Money? cost = costs.Priced(session).Cost;
+        Money? cheapest = FindCheapestOrder(session, costs, terms, shiftMs);
+        return cheapest?.Amount < cost?.Amount ? cheapest : cost;
+    }
+
+    /// <summary>Returns null if the order is known, or a total shows what it costs.</summary>
+    private static Money? FindCheapestOrder(
+        CpoSession session, SessionCosts costs, CdrTerms? terms, long shiftMs = 0)
+    {
+        if (terms is not { Total: null, Unordered: { } unordered })
+        {
+            return null;
+        }
+
+        // A limit would freeze the cost of a running session.
+        if (session is { Report.Reason: null, Decided: null })
+        {
+            return null;
+        }
+
+        // The order does not change the price under a simple tariff.
+        if (session.Offer is null || costs.TariffOf(session.Offer).Ocpi is not { } tariff)
+        {
+            return null;
+        }
+
+        shiftMs += session.ShiftMs;
+        return CheapestOrder.Price(
+            tariff, SessionCosts.PeriodsOf(session).Priced(session.TimeZone),
+            [.. unordered.Select(each => new TimeWindow(Move(each.From), Move(each.Until)))]);
+
+        Timestamp Move(Timestamp time) => new(time.UnixMs + shiftMs);
     }
 
     /// <summary>Returns the price at the time of the authorization, if that may be lower.</summary>
@@ -175,7 +222,7 @@ public static class TotalPolicy
     {
         IEnumerable<EnergyReading> moved =
             session.Readings().Select(each => each with { At = new(each.At.UnixMs + shiftMs) });
-        return costs.Priced(session with
+        CpoSession other = session with
         {
             Grant = null,
             Backend = null,
@@ -184,6 +231,7 @@ public static class TotalPolicy
                 StartedAt = new(session.Start.UnixMs + shiftMs),
                 Readings = [.. moved],
             },
-        }).Cost!.Value;
+        };
+        return PriceInCheapestOrder(other, costs, session.Backend!.Terms, shiftMs)!.Value;
     }
 }

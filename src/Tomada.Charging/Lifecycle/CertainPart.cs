@@ -84,7 +84,7 @@ public static class CertainPart
 
         Money cost = part.Cost!.Value;
         Offer? first = part.Grant?.StartOffer ?? part.Offer;
-        Money due = facts.Costs.Priced(part with { Offer = first }).Cost!.Value;
+        Money due = TotalPolicy.PriceUnder(first, part, facts.Costs)!.Value;
         long amount = Math.Min(cost.Amount, due.Amount);
         return due.Currency == cost.Currency && amount > 0 ? cost with { Amount = amount } : null;
     }

@@ -28,6 +28,7 @@ public enum HoldCode
     AboveBackendNetTotal = 14,
     FitsLaterTariff = 15, // Only earlier releases set it.
     ClockChangesPrice = 16,
+    OrderChangesPrice = 51,
     OtherCard = 17,
     CapTooLow = 18,
     VoucherForLaterTariff = 19,

@@ -45,6 +45,9 @@ public static partial class HoldSentences
         [HoldCode.ClockChangesPrice] =
             "it costs {cost} by the charging station's clock, but {limit} if it started when it "
             + "was authorized",
+        [HoldCode.OrderChangesPrice] =
+            "the backend sent no total and summed its times, so it costs {cost} if the car charged "
+            + "first, but {limit} in another order",
         [HoldCode.OtherCard] = "the backend's CDR names another card than its session",
         [HoldCode.CapTooLow] =
             "it started offline and cost {cost}, but {company} signed only for {limit}",

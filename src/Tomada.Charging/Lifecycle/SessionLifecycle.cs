@@ -32,7 +32,7 @@ public static class SessionLifecycle
     public static bool DependsOnFacts(HoldCode code) => code
         is HoldCode.ArchiveIncomplete or HoldCode.CapTooLow or HoldCode.EditionBillsMore
         or HoldCode.AboveBackendTotal or HoldCode.AboveBackendNetTotal
-        or HoldCode.FitsLaterTariff or HoldCode.ClockChangesPrice;
+        or HoldCode.FitsLaterTariff or HoldCode.ClockChangesPrice or HoldCode.OrderChangesPrice;
 
     private static bool Accepts(CpoSession session, CpoEvent happened) => happened switch
     {
@@ -272,6 +272,7 @@ public static class SessionLifecycle
         cause.Code switch
         {
             HoldCode.ArchiveIncomplete => facts.LacksArchive ? cause : null,
+            HoldCode.OrderChangesPrice => RecheckPrice(session, facts),
 
             // No sum of differences would show that such a session became free.
             _ when cause.Limit?.Amount == 0 && cause.Code != HoldCode.CapTooLow => cause,

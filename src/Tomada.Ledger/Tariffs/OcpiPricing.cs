@@ -199,7 +199,7 @@ public static class OcpiPricing
         }
     }
 
-    private static (int Element, OcpiPrice Price)? FirstOf(
+    internal static (int Element, OcpiPrice Price)? FirstOf(
         OcpiTariff tariff, ReservationKind? group, Stretch at, PriceDimension dimension)
     {
         for (int i = 0; i < tariff.Elements.Length; i++)

@@ -73,7 +73,7 @@ public sealed record ReportedPeriods(ImmutableArray<ReportedPeriod> Periods, Tim
         (from.UnixMs / QuarterMs != (until.UnixMs - 1) / QuarterMs, until.UnixMs - from.UnixMs);
 
     /// <summary>Returns the session as an OCPI tariff prices it.</summary>
-    internal PricedSession Priced(string timeZone) => new(
+    public PricedSession Priced(string timeZone) => new(
         [
             .. Periods.Select((period, i) => new ChargingPeriod(
                 new TimeWindow(period.From, i + 1 < Periods.Length ? Periods[i + 1].From : End),

@@ -47,6 +47,7 @@ public class ChargePeriodTests
     [InlineData(10, 0, "0 ENERGY_IMPORT=4; 30 ENERGY_IMPORT=6", "0:4000 30:6000")]
     [InlineData(10, 0, "0 ENERGY_IMPORT=8000; 15 ENERGY=4; 60 ENERGY=6", "0:4000 15:6000")]
     [InlineData(10, 0, "1 ENERGY=10 TIME=1; 60 PARKING_TIME=0.5", "0:10000")]
+    [InlineData(10, 0.75, "0 ENERGY=9.9; 30 ENERGY=0.1", "0:10000 15:0U 30:0P")]
     [InlineData(0, 1, "", "0:0P")]
     [InlineData(10, 0, "0 RESERVATION_TIME=0.25; 15 ENERGY=10", "15:10000")]
     [InlineData(10, 0, "-5 ENERGY=4; 30 ENERGY=5; 90 ENERGY=1", "0:4000 30:6000")]
@@ -134,6 +135,53 @@ public class ChargePeriodTests
         Assert.Equal("signed_values", Assert.Throws<OcpiFieldException>(
             () => ReadSigned(new JsonObject { ["signed_data"] = new string('!', 65_537) })).Field);
     }
+
+    // A result is the first and the last minute of each time.
+    [Theory]
+    [InlineData(0, "", "")]
+    [InlineData(0, "0 ENERGY=10 TIME=0.9999", "")]
+    [InlineData(0.5, "0 ENERGY=10 TIME=0.5; 30 PARKING_TIME=0.5", "")]
+    [InlineData(0.5, "0 ENERGY=10; 30 ENERGY=0", "")]
+    [InlineData(0.25, "0 ENERGY=4; 15 ENERGY=0; 30 ENERGY=6", "")]
+    [InlineData(0, "0 ENERGY=10 TIME=0.75 PARKING_TIME=0.25", "0-60")]
+    [InlineData(0, "0 PARKING_TIME=0.5; 30 ENERGY=10 PARKING_TIME=0.25", "30-60")]
+    [InlineData(0, "0 ENERGY=10 TIME=0.25; 30 PARKING_TIME=0.25", "0-30 30-60")]
+    [InlineData(0.1667, "0 ENERGY=4; 20 ENERGY=0; 30 ENERGY=6", "30-60")]
+    [InlineData(0.75, "0 ENERGY=0; 30 ENERGY=10", "30-60")]
+    [InlineData(0.5, "0 ENERGY=10; 30 MAX_CURRENT=0", "")]
+    [InlineData(0.5, "0 ENERGY=9.9; 30 ENERGY=0.1", "")]
+    [InlineData(0.75, "0 ENERGY=9.9; 30 ENERGY=0.1", "0-30")]
+    [InlineData(0.25, "", "0-60")]
+    [InlineData(0.25, "0 ENERGY=4; 30 ENERGY=6", "0-60")]
+    public void The_order_is_unknown_within_a_period_that_sums_several_kinds_of_time(
+        double parkingHours, string periods, string expected)
+    {
+        JsonObject cdr = CreateCdr(10, periods);
+        cdr["total_parking_time"] = parkingHours;
+
+        Assert.Equal(expected, string.Join(' ', ListUnordered(cdr).Select(
+            each => $"{each.From.UnixMs / 60_000}-{each.Until.UnixMs / 60_000}")));
+    }
+
+    [Fact]
+    public void Summed_periods_beyond_the_limit_count_as_one()
+    {
+        JsonObject cdr = CreateCdr(10, string.Join(
+            "; ", Enumerable.Range(0, 300).Select(i => $"{i} ENERGY=1 TIME=0.01")));
+        cdr["end_date_time"] = OcpiJson.Time(s_start.AddMinutes(300));
+
+        TimeWindow[] all = ListUnordered(cdr);
+
+        Assert.Equal(VoucherLimits.PeriodsMax, all.Length);
+        Assert.Equal(new TimeWindow(all[^2].Until, new(300 * 60_000)), all[^1]);
+    }
+
+    private static TimeWindow[] ListUnordered(JsonObject cdr) =>
+    [
+        .. ChargePeriods.ListUnordered(
+            ChargeFields.ReadCdr(new OcpiFields(cdr)),
+            time => new((long)(time - s_start).TotalMilliseconds)),
+    ];
 
     private static SignedValue[] ReadSigned(JsonObject value) =>
     [

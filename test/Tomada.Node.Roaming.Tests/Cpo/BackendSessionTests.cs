@@ -59,6 +59,19 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
     }
 
     [Fact]
+    public async Task An_update_without_periods_keeps_the_times_whose_order_is_unknown()
+    {
+        ReportRequest report = _world.Charge(await _world.BeginAsync(), 30, 10_000);
+        TimeWindow summed = new(report.StartedAt, report.Readings[^1].At);
+        await _world.Cpo.BackendReports.ReportAsync(
+            new(report, BackendStage.Running, Terms: new(null, Unordered: [summed])), new());
+
+        CpoSession ended = await SendAsync(WithEnergy(report, 10_000), BackendStage.Ended);
+
+        Assert.Equal(summed, Assert.Single(ended.Backend!.Terms!.Unordered!.Value));
+    }
+
+    [Fact]
     public async Task A_session_that_ends_with_a_lower_total_is_billed_for_that_total()
     {
         ReportRequest report = _world.Charge(await _world.BeginAsync(), 30, 10_000);

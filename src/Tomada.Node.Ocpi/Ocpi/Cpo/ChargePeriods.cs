@@ -14,6 +14,7 @@ internal static class ChargePeriods
 {
     private const decimal WhPerKwh = 1_000;
     private const decimal HourMs = 60 * 60 * 1_000;
+    private const int PartsPerPeriod = 3;
 
     /// <summary>Returns the session's energy, also if the backend sent its total in Wh.</summary>
     public static long EnergyWhOf(ChargeFields charge)
@@ -63,6 +64,34 @@ internal static class ChargePeriods
         return ReportedPeriods.Of(toLedger(charge.Start), readings);
     }
 
+    /// <summary>Lists the times in which only the sum of each kind of time is known.</summary>
+    public static ImmutableArray<TimeWindow> ListUnordered(
+        ChargeFields charge, Func<DateTimeOffset, Timestamp> toLedger)
+    {
+        List<TimeWindow> windows = [];
+        Timestamp start = toLedger(charge.Start);
+        foreach (Part[] period in Split(charge).Chunk(PartsPerPeriod))
+        {
+            Timestamp[] ends = [.. period.Select(each => toLedger(each.Until))];
+            if (Array.Exists(ends, end => start < end && end < ends[^1]))
+            {
+                windows.Add(new TimeWindow(start, ends[^1]));
+            }
+
+            start = ends[^1];
+        }
+
+        if (TotalParking.IsGuessed(charge) && toLedger(charge.Start) < start)
+        {
+            return [new TimeWindow(toLedger(charge.Start), start)];
+        }
+
+        const int Last = VoucherLimits.PeriodsMax - 1;
+        return windows.Count <= Last
+            ? [.. windows]
+            : [.. windows[..Last], new TimeWindow(windows[Last].From, windows[^1].Until)];
+    }
+
     /// <summary>Returns the periods as readings, with the time that the backend stated.</summary>
     public static ImmutableArray<EnergyReading> ToReadings(
         ChargeFields charge, ReportedPeriods periods)
@@ -89,44 +118,13 @@ internal static class ChargePeriods
     private static bool StatesParking(ChargeFields charge) =>
         charge.ParkingHours > 0 || charge.Periods.Any(each => each.ParkingHours is not null);
 
-    /// <summary>Lists the periods. If only the total parking time is known, it goes to those
-    /// without energy and charging time, or else to the end.</summary>
-    private static List<PeriodFields> ListPeriods(ChargeFields charge)
-    {
-        List<PeriodFields> periods = PeriodForms.Normalize(charge);
-        if (periods.Count == 0)
-        {
-            periods.Add(new PeriodFields(charge.Start, null, null, null));
-        }
-
-        if (charge.ParkingHours <= 0 || periods.Exists(each => each.ParkingHours is not null))
-        {
-            return periods;
-        }
-
-        decimal leftHours = charge.ParkingHours;
-        for (int i = 0; i < periods.Count - 1; i++)
-        {
-            if (periods[i] is { Kwh: 0, ChargingHours: null or 0 })
-            {
-                TimeSpan length = periods[i + 1].From - periods[i].From;
-                decimal hours = Math.Min(leftHours, (long)length.TotalMilliseconds / HourMs);
-                (periods[i], leftHours) =
-                    (periods[i] with { ParkingHours = hours }, leftHours - hours);
-            }
-        }
-
-        periods[^1] = periods[^1] with { ParkingHours = leftHours };
-        return periods;
-    }
-
     /// <summary>
     /// Splits each period into charging, unbilled and parking time. If the backend states volumes
     /// of time, the time that they leave over is not billed.
     /// </summary>
     private static List<Part> Split(ChargeFields charge)
     {
-        List<PeriodFields> periods = ListPeriods(charge);
+        List<PeriodFields> periods = TotalParking.Place(charge);
         (bool statesCharging, bool statesParking) = (StatesCharging(charge), StatesParking(charge));
         List<Part> parts = [];
         DateTimeOffset from = charge.Start;
@@ -157,6 +155,10 @@ internal static class ChargePeriods
                 parts.Add(new(
                     from.AddMilliseconds(restMs), isIdle ? 0 : restMs, period.Kwh,
                     statesCharging || (isIdle && statesParking) ? Activity.Unbilled : unstated));
+            }
+            else
+            {
+                parts.Add(new Part(from, 0, 0, Activity.Unbilled));
             }
 
             parts.Add(new Part(from.AddMilliseconds(restMs), 0, 0, Activity.Unbilled));

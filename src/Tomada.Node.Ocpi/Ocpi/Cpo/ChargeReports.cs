@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text;
 using Tomada.Charging;
 using Tomada.DeviceApi;
@@ -37,8 +38,7 @@ internal sealed class ChargeReports(OcpiContext context, PayerFinder payers, Cpo
             given = given with { End = now - shift > given.Start ? now - shift : given.Start };
         }
 
-        ReportedPeriods periods =
-            ChargePeriods.Of(given, time => ChargePeriods.ToLedger(state, time + shift));
+        ReportedPeriods periods = ChargePeriods.Of(given, ToLedger);
         ReportRequest report = new(
             charge.Key, charge.Evse, periods.Window.From, ChargePeriods.ToReadings(given, periods),
             charge.LegKey is null && Digest.TryParse(charge.Payer, out Digest id) ? id : null,
@@ -53,19 +53,24 @@ internal sealed class ChargeReports(OcpiContext context, PayerFinder payers, Cpo
         Digest? cdr = stage == BackendStage.Final ? IdOf(given) : null;
         long doubtMs = ChargePeriods.ToLedger(state, charge.Start + charge.Doubt).UnixMs
             - ChargePeriods.ToLedger(state, charge.Start).UnixMs;
+        ImmutableArray<TimeWindow> unordered =
+            terms?.Total is null ? ChargePeriods.ListUnordered(given, ToLedger) : [];
 
-        // A session whose CDR never arrives has the same doubt.
-        terms ??= doubtMs == 0 ? null : new CdrTerms(null);
+        // A session whose CDR never arrives has the same doubts.
+        terms ??= doubtMs == 0 && unordered.IsEmpty ? null : new CdrTerms(null);
         terms = terms is null ? null : terms with
         {
             ClockDoubtMs = doubtMs,
             Details = new(charge.Connector, given.MeterId, given.Remark),
+            Unordered = unordered.IsEmpty ? null : unordered,
         };
         return cpo.BackendReports.ReportAsync(
             new(report, stage, cdr, terms),
             new BackendPayer(
                 charge.LegKey, fallback, whyNobody,
                 whyNobody is null ? null : payers.FindHome(charge.Token)));
+
+        Timestamp ToLedger(DateTimeOffset time) => ChargePeriods.ToLedger(state, time + shift);
     }
 
     private static EnergyDoubt? FindEnergyDoubt(Charge charge, long claimedWh, long energyWh)

@@ -4,7 +4,7 @@ namespace Tomada.Node.Ocpi.Cpo;
 internal static class PeriodForms
 {
     // OCPI gives hours with four decimals, and times in whole seconds.
-    private const decimal RoundingHours = 0.0005m;
+    public const decimal RoundingHours = 0.0005m;
 
     /// <summary>Lists the periods after the reservation, each with its start.</summary>
     public static List<PeriodFields> Normalize(ChargeFields charge)
@@ -61,5 +61,5 @@ internal static class PeriodForms
     private static decimal HoursOf(PeriodFields period) =>
         Math.Max(period.ChargingHours ?? 0, period.ParkingHours ?? 0);
 
-    private static decimal HoursOf(TimeSpan span) => (decimal)span.TotalHours;
+    public static decimal HoursOf(TimeSpan span) => (decimal)span.Ticks / TimeSpan.TicksPerHour;
 }

@@ -37,10 +37,10 @@ internal sealed class BackendIntake(
         return book.UpdateAsync(id, known => known switch
         {
             null => Create(id, given, payer),
-            _ when CompletesEnd(known, given) =>
-                Replace(known, given with { Report = Accumulate(known, given.Report) }, payer),
+            _ when CompletesEnd(known, given) => Replace(known, Accumulate(known, given), payer),
             _ when Resumes(known, given) => Replace(known, given, payer),
-            _ when given.Stage <= BackendStage.Ended => Follow(known, given, payer),
+            _ when given.Stage <= BackendStage.Ended =>
+                Follow(known, Accumulate(known, given), payer),
             _ => Replace(known, given, payer),
         });
     }
@@ -236,11 +236,12 @@ internal sealed class BackendIntake(
     }
 
     /// <summary>Keeps the earlier readings of a backend that sends only the total.</summary>
-    private static ReportRequest Accumulate(CpoSession known, ReportRequest report)
+    private static BackendReport Accumulate(CpoSession known, BackendReport given)
     {
+        ReportRequest report = given.Report;
         if (report.Readings is not [var total])
         {
-            return report;
+            return given;
         }
 
         // A repeated total does not prove that the car has stopped charging.
@@ -248,7 +249,7 @@ internal sealed class BackendIntake(
         bool isNews = total.EnergyWh > known.Last.EnergyWh || report.Reason is not null;
         EnergyDoubt? doubt =
             isNews ? EndPolicy.FindDoubtOfTotal(known.Last.EnergyWh, total.EnergyWh) : null;
-        return report with
+        report = report with
         {
             Doubt = doubt ?? report.Doubt,
             Readings = !isNews && count > 0
@@ -262,6 +263,10 @@ internal sealed class BackendIntake(
                     total,
                 ],
         };
+        CdrTerms? terms = known.Backend?.Terms?.Unordered is { } unordered
+            ? (given.Terms ?? new(null)) with { Unordered = unordered }
+            : given.Terms;
+        return given with { Report = report, Terms = terms };
     }
 
     private CpoSession? Create(Digest id, BackendReport given, BackendPayer payer) =>
@@ -271,7 +276,7 @@ internal sealed class BackendIntake(
 
     private CpoSession? Follow(CpoSession known, BackendReport given, BackendPayer payer) =>
         known is { Backend.Stage: BackendStage.Running, Next: null }
-        && reports.Merge(known, Accumulate(known, given.Report)) is { } session
+        && reports.Merge(known, given.Report) is { } session
             ? Pay(
                 session with
                 {

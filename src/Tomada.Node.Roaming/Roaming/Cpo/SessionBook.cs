@@ -243,9 +243,19 @@ internal sealed class SessionBook
             SocPermille = after.Report.SocPermille,
         };
 
+        // The times whose order is unknown grow with the readings.
+        (CdrTerms? known, CdrTerms? terms) = (before.Backend?.Terms, after.Backend?.Terms);
+        bool hasSameClock = (known?.ClockDoubtMs ?? 0) == (terms?.ClockDoubtMs ?? 0);
+        CpoSession copy = before with
+        {
+            Report = report,
+            HeardAt = after.HeardAt,
+            Cost = after.Cost,
+            Backend = before.Backend is { } backend ? backend with { Terms = terms } : null,
+        };
+
         // The first energy prevents a no-show fee, which may be due right after a restart.
-        return before.HasCharged == after.HasCharged
-            && after == before with { Report = report, HeardAt = after.HeardAt, Cost = after.Cost };
+        return before.HasCharged == after.HasCharged && hasSameClock && after == copy;
     }
 
     private void Put(CpoSession session, Task saved)

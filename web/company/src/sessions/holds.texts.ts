@@ -62,6 +62,12 @@ export const t = texts({
     'Custa {cost} pelo relógio da estação, mas {limit} se tiver começado no momento da '
     + 'autorização.',
   ],
+  'cause.order-changes-price': [
+    'The backend sent no total and summed its times. It costs {cost} if the car charged first, but '
+    + '{limit} in another order.',
+    'O backend não enviou o total e somou os tempos. Custa {cost} se o carro carregou primeiro, mas '
+    + '{limit} em outra ordem.',
+  ],
   'cause.other-card': [
     'The backend’s CDR and its session name different cards.',
     'O CDR e a sessão do backend indicam cartões diferentes.',

@@ -62,6 +62,7 @@ export const t = texts({
   'name.above-backend-net-total': ['Unusable net total in the CDR', 'Total líquido inutilizável no CDR'],
   'name.fits-later-tariff': ['Fits a later tariff', 'Corresponde a uma tarifa posterior'],
   'name.clock-changes-price': ['Wrong clock changes the price', 'Relógio errado altera o preço'],
+  'name.order-changes-price': ['Unknown order of the times', 'Ordem dos tempos desconhecida'],
   'name.other-card': ['Another card in the CDR', 'Outro cartão no CDR'],
   'name.cap-too-low': ['Authorized amount too low', 'Valor autorizado insuficiente'],
   'name.voucher-for-later-tariff': ['Authorized for a later tariff', 'Autorizada para uma tarifa posterior'],
