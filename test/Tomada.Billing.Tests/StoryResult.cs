@@ -90,7 +90,7 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
 
         // A needless review must not hide a wrong bill.
         Violation? Check(bool isReviewed) => sessions
-            .Select(x => BillChecks.Check(x, [.. bills[x]], x.MayBeHeld(sessions), isReviewed))
+            .Select(x => BillChecks.Check(x, [.. bills[x]], sessions, isReviewed))
             .OfType<Violation>()
             .MinBy(each => each.IsNeedlessReview);
     }

@@ -310,6 +310,16 @@ internal static class KnownStories
                 ClockError = -600,
                 NewPrices = new(30, 0, 0, 0),
             }),
+        ["a CDR that is taken for that of an earlier session costs no more than its total"] = Tell(
+            Protocol.Ocpi211,
+            Create([s_charging, s_declining], ClockWrong, LosesCdr) with { ClockError = 600 },
+            Create([new(Use.Charging, 200, 900)], OnlyCdr) with { Gap = 140 }),
+        ["an unused authorization may keep its lower price"] = ChangePriceAfterSlowClock(300),
+        ["an unused authorization does not keep its higher price"] = ChangePriceAfterSlowClock(30),
+        ["summed parking may have come before the charging"] =
+            SumWithoutCdr(120, new(Use.Declining, 210), new(Use.Charging, 30, 280)),
+        ["summed parking may have come before the time without power"] = SumWithoutCdr(
+            300, new(Use.Charging, 110, 875), new(Use.Declining, 180), new(Use.Withheld, 60)),
         ["a total that is two cents off does not confirm the tariff of a wrong clock"] =
             LowerByTwoCents(ClockWrong, PriceChangesBefore),
         ["a total that is two cents off shows the wrong clock of an offline session"] =
@@ -395,6 +405,21 @@ internal static class KnownStories
             ClockError = -10_800,
             NewPrices = s_prices with { PerSession = s_prices.PerSession - 2 },
         });
+
+    private static Story ChangePriceAfterSlowClock(int perKwh) => Tell(
+        Protocol.Ocpi211,
+        Create([s_charging], ClockWrong) with { ClockError = -150 },
+        Create([s_charging with { Wh = 900 }], CachedCard, LosesCdr, PriceChangesBefore) with
+        {
+            Gap = 200,
+            NewPrices = s_prices with { PerKwh = perKwh },
+        });
+
+    private static Story SumWithoutCdr(int freeSeconds, params ImmutableArray<Phase> phases) =>
+        Tell(Protocol.Ocpi211, Create(phases, SumsPeriods, LosesCdr)) with
+        {
+            Prices = s_prices with { FreeParkingSeconds = freeSeconds },
+        };
 
     private static Story Tell(Protocol protocol, params ImmutableArray<Episode> episodes) =>
         new(protocol, s_prices, episodes);

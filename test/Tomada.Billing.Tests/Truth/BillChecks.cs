@@ -61,11 +61,12 @@ internal static class BillChecks
     /// <summary>Returns the first check that a session's bills break, or null.</summary>
     /// <param name="session">The truth.</param>
     /// <param name="bills">Its bills.</param>
-    /// <param name="mayBeHeld">Whether its messages leave a doubt.</param>
+    /// <param name="all">All sessions of its story.</param>
     /// <param name="isReviewed">Whether staff have entered the truth.</param>
     public static Violation? Check(
-        TrueSession session, Bill[] bills, bool mayBeHeld, bool isReviewed)
+        TrueSession session, Bill[] bills, List<TrueSession> all, bool isReviewed)
     {
+        (bool mayBeHeld, long proven) = (session.MayBeHeld(all), session.FindProven(all));
         Bill[] cdrs = Array.FindAll(bills, each => each.Cents > 0);
         long billed = cdrs.Sum(each => each.Cents!.Value);
         bool hasReview = bills.Any(each => each.Review is not null);
@@ -78,7 +79,7 @@ internal static class BillChecks
             (cdrs.Any(each => each.Evse != session.Visit.Evse), "wrong EVSE"),
             (cdrs.Any(each => each.Wh > session.Visit.Wh), "too much energy"),
             (billed > session.Due + session.Tolerance, "billed too much"),
-            ((isReviewed || !isHeld) && billed < session.Proven - session.Tolerance,
+            ((isReviewed || !isHeld) && billed < proven - session.Tolerance,
                 billed == 0 ? "neither billed nor held" : "billed too little"),
             (isReviewed && hasReview, "still in review"),
             (isHeld && !mayBeHeld, NeedlessHold),
@@ -87,7 +88,7 @@ internal static class BillChecks
         return checks.FirstOrDefault(each => each.IsBroken).Check is { } broken
             ? new Violation(
                 isReviewed ? $"after the review: {broken}" : broken,
-                $"{session}" + string.Concat(bills.Select(each => $"\n  {each}")),
+                $"{session}, proven {proven}" + string.Concat(bills.Select(each => $"\n  {each}")),
                 session.Episode)
             : null;
     }

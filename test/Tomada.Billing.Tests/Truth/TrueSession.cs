@@ -47,11 +47,6 @@ internal sealed record TrueSession(
         (Story.IsOcpp ? 5 : 1) * Math.Max(Prices.PerChargingHour, Prices.PerParkingHour) / 3_600m
         * (100 + Prices.VatPercent) / 100);
 
-    /// <summary>The price of the part that the messages prove.</summary>
-    public long Proven => IsFailedAttempt || LooksLikeFailedAttempt
-        ? 0
-        : Math.Min(Total, (HidesStart ? Story.AllPrices : [Prices]).Min(ProvenAt)) - Credit;
-
     /// <summary>The time that it may seem to take up. A wrong clock can make sessions overlap.
     /// </summary>
     private (DateTimeOffset From, DateTimeOffset Until) Reach => Story.IsOcpp && !HidesStart
@@ -66,8 +61,14 @@ internal sealed record TrueSession(
 
     /// <summary>The phases whose energy a message certainly shows.</summary>
     private IEnumerable<Phase> Metered => Episode.Has(PowerCut) && Episode.Has(LosesStop)
-        ? Visit.Phases.SkipLast(Episode.Has(LosesReadings) ? Visit.Phases.Length : 1)
+        ? Visit.Phases.SkipLast(HidesReadings ? Visit.Phases.Length : 1)
         : Visit.Phases;
+
+    /// <summary>A reading without a transaction ID fits no session if it is dated before the start.
+    /// </summary>
+    private bool HidesReadings => Episode.Has(LosesReadings)
+        || (Story.Protocol == Protocol.Ocpp16 && Episode.Has(LacksIds)
+            && Episode.Has(ClockJumps) && Episode.ClockJump < 0);
 
     private bool LooksLikeFailedAttempt => Metered.All(each => each.Wh == 0)
         && (HidesTime || HidesPauses || (HidesStart && Episode.Has(CardBlockedAfter)));
@@ -95,6 +96,10 @@ internal sealed record TrueSession(
     private bool HidesPauses => Story.Protocol == Protocol.Ocpp16
         ? HasOutage
         : Story.IsOcpp && Episode.Has(LosesReadings);
+
+    /// <summary>Whether only the sum of each kind of time is known, and no total.</summary>
+    private bool HidesOrder =>
+        Story.Protocol >= Protocol.Ocpi211 && Episode.Has(SumsPeriods) && Episode.Has(LosesCdr);
 
     /// <summary>
     /// Whether power may have been withheld between two readings with energy, or a pause may have
@@ -133,6 +138,17 @@ internal sealed record TrueSession(
             cents * (100 + prices.VatPercent) / 100, MidpointRounding.AwayFromZero);
     }
 
+    /// <summary>Returns the price of the part that the messages prove.</summary>
+    public long FindProven(IEnumerable<TrueSession> all)
+    {
+        bool hidesTariff =
+            HidesStart || all.Any(other => other != this && MayUseAuthorizationOf(other));
+        bool isMixedUp = all.Any(other => MayBeTakenFor(other) || other.MayBeTakenFor(this));
+        return IsFailedAttempt || LooksLikeFailedAttempt || isMixedUp
+            ? 0
+            : Math.Min(Total, (hidesTariff ? Story.AllPrices : [Prices]).Min(ProvenAt)) - Credit;
+    }
+
     /// <summary>Returns whether the messages leave a doubt that a person may have to resolve.
     /// </summary>
     public bool MayBeHeld(IEnumerable<TrueSession> all) =>
@@ -142,7 +158,7 @@ internal sealed record TrueSession(
 
     public override string ToString() =>
         $"session {Number} (driver {Visit.Driver}, EVSE {Visit.Evse}, {Start:dd HH:mm:ss} to "
-        + $"{End:HH:mm:ss}, {Visit.Wh} Wh, due {Due}, proven {Proven}, {Prices})";
+        + $"{End:HH:mm:ss}, {Visit.Wh} Wh, due {Due}, {Prices})";
 
     private bool MayOverlap(TrueSession other) => other.Visit.Evse == Visit.Evse
         && other.Reach.From < Reach.Until && Reach.From < other.Reach.Until;
@@ -154,6 +170,15 @@ internal sealed record TrueSession(
     private bool MayUseAuthorizationOf(TrueSession other) =>
         Episode.Has(LosesCdr) && (Episode.IsDelayed || Episode.Has(CachedCard))
         && other.Visit.Driver == Visit.Driver && other.ClockError < TimeSpan.Zero;
+
+    /// <summary>
+    /// By a wrong clock, a session without a CDR can have the time of the card's next CDR. If that
+    /// has no IDs and no session, it looks like the final values of this one.
+    /// </summary>
+    private bool MayBeTakenFor(TrueSession other) =>
+        other != this && other.Visit.Driver == Visit.Driver && MayOverlap(other)
+        && Episode.Has(LosesCdr) && other.Episode.Has(OnlyCdr)
+        && (Story.Protocol == Protocol.Ocpi211 || other.Episode.Has(LacksIds));
 
     /// <summary>A restarted gateway no longer knows that a boot preceded a queued start.</summary>
     private bool MayHidePowerCut(TrueSession other) =>
@@ -184,6 +209,10 @@ internal sealed record TrueSession(
             PerChargingHour = HidesTime || HidesCharging ? 0 : prices.PerChargingHour,
             PerParkingHour = HidesTime || HidesPauses ? 0 : prices.PerParkingHour,
         };
-        return PriceOf(proven, Metered, ProvenLinger);
+
+        // Parking is cheapest at the start, where it may be free.
+        return PriceOf(
+            proven, HidesOrder ? Metered.OrderBy(each => each.Use != Use.Declining) : Metered,
+            ProvenLinger);
     }
 }
