@@ -44,11 +44,18 @@ internal static class OutageMoves
                 && turn.Market.WasDown(start.At)
                 && turn.State.Members.ContainsKey(sent.Sender)
                 && !IsInUse(start.Evse)
+                && !IsOvertaken(start)
             select (Guarantee.Outages, sent.Body));
 
         // A charging station reports the end of one session before the start of the next.
         bool IsInUse(EvseId evse) => turn.State.Sessions.Values.Any(each =>
             each.Evse == evse && each is { State: SessionState.Active, Backend: null });
+
+        // It also reports its sessions in the order in which they happened.
+        bool IsOvertaken(SessionStart start) =>
+            turn.State.Of(Tables.ChargedUntil).GetValueOrDefault(start.Evse) > start.At
+            || turn.State.Sessions.Values.Any(each =>
+                each.Evse == start.Evse && each.Backend is null && each.LastAt > start.At);
     }
 
     /// <summary>Lets all members vote for another heartbeat, if the network has one.</summary>
