@@ -19,8 +19,9 @@ public class ContractTests
 
     public static TheoryData<string> Releases => Release.With(Archive);
 
-    /// <summary>Earlier releases had no OpenAPI document for the control API.</summary>
-    public static TheoryData<string> ControlReleases => Release.With(StoredCompanies.Archive);
+    /// <summary>The control API's document is stored since the same release as the SQL schemas.
+    /// </summary>
+    public static TheoryData<string> ControlReleases => Release.With("schemas.txt");
 
     [Theory]
     [MemberData(nameof(ControlReleases))]

@@ -17,7 +17,7 @@ public class CoverageTests
     private static readonly string[] s_sinceTheLastRelease = [];
 
     private static readonly AppliedBlock[] s_blocks =
-        [.. Release.Of(ReleasedProgram.Latest).Blocks];
+        [.. Release.Of(ReleasedProgram.LatestEdition).Blocks];
 
     /// <summary>Reason codes that no chain can contain, and why.</summary>
     private static readonly Dictionary<ReasonCode, string> s_unreachable = new()
@@ -29,7 +29,12 @@ public class CoverageTests
     public static TheoryData<string> Releases => ReleaseRows.All;
 
     /// <summary>The first release wrote its rejections as text, so it has no codes.</summary>
-    public static TheoryData<string> ReleasesWithCodes => ReleaseRows.With("reasons.txt");
+    public static TheoryData<string> ReleasesWithCodes =>
+    [
+        .. from each in Release.All
+           where each.Has("reasons.txt")
+           select ReleaseRows.AtLevelOfChains(each, new TheoryDataRow<string>(each.Name)),
+    ];
 
     private static IEnumerable<Body> Bodies => s_blocks
         .SelectMany(each => each.Entries.Zip(each.Transactions))

@@ -16,7 +16,8 @@ public class ReplayTests
     [
         .. from each in Release.All
            from chain in each.ChainNames
-           select ReleaseRows.AtLevelOf(each, new TheoryDataRow<string, string>(each.Name, chain)),
+           select ReleaseRows.AtLevelOfChains(
+               each, new TheoryDataRow<string, string>(each.Name, chain)),
     ];
 
     [Theory]

@@ -19,17 +19,20 @@ internal static class StartupHook
     /// <summary>The real clock plus a number of seconds.</summary>
     internal sealed class ShiftedClock(long seconds) : TimeProvider
     {
+        /// <summary>The maker adds to it while its nodes are stopped.</summary>
+        public long Seconds { get; set; } = seconds;
+
         /// <summary>The environment variables that give a child process this clock.</summary>
         public (string Name, string Value)[] Variables =>
         [
             ("DOTNET_STARTUP_HOOKS", typeof(StartupHook).Assembly.Location),
-            (ShiftVariable, seconds.ToString(CultureInfo.InvariantCulture)),
+            (ShiftVariable, Seconds.ToString(CultureInfo.InvariantCulture)),
         ];
 
         /// <summary>Returns a clock that shows this time now.</summary>
         public static ShiftedClock StartAt(DateTimeOffset time) =>
             new((long)(time - DateTimeOffset.UtcNow).TotalSeconds);
 
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddSeconds(seconds);
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddSeconds(Seconds);
     }
 }

@@ -8,7 +8,7 @@ namespace Tomada.Golden.Tests;
 
 /// <summary>
 /// Runs the two companies that a release stored with today's program. Whatever the date, their
-/// clock shows ten minutes after the release's nodes stopped.
+/// clock shows a fixed time after the release's nodes stopped.
 /// </summary>
 internal sealed class StoredCompanies : IAsyncDisposable
 {
@@ -23,11 +23,11 @@ internal sealed class StoredCompanies : IAsyncDisposable
     // can use those ports while other tests run.
     private readonly IPAddress _host = new([127, 77, .. RandomNumberGenerator.GetBytes(2)]);
 
-    public StoredCompanies(string release, string archive = Archive)
+    public StoredCompanies(string release, string archive = Archive, int minutesLater = 10)
     {
         _files = Release.Of(release).Unpack(archive);
         Facts = JsonNode.Parse(File.ReadAllText(this["facts.json"]))!;
-        DateTimeOffset resumed = ((DateTimeOffset)Facts["stoppedAt"]!).AddMinutes(10);
+        DateTimeOffset resumed = ((DateTimeOffset)Facts["stoppedAt"]!).AddMinutes(minutesLater);
         Clock = StartupHook.ShiftedClock.StartAt(resumed);
         Company[] both = StoredNodes.Prepare(_files, Clock);
         (Cpo, Emsp) = (both[0], both[1]);
@@ -90,14 +90,18 @@ internal sealed class StoredCompanies : IAsyncDisposable
     }
 
     /// <summary>Starts a backend that has its registration and no object of the node.</summary>
-    public async Task<SimulatedBackend> StartBackendAsync(Company company)
+    public Task<SimulatedBackend> StartBackendAsync(Company company) =>
+        StartBackendAsync(company.Id, company == Cpo ? BackendRoles.Cpo : BackendRoles.Emsp);
+
+    /// <summary>The same for any party, such as a roaming partner.</summary>
+    public async Task<SimulatedBackend> StartBackendAsync(string party, BackendRoles roles)
     {
-        string state = this[$"{company.Id}.backend.json"];
+        string state = this[$"{party}.backend.json"];
         MoveToOwnHost(state);
         _backends.Add(await SimulatedBackend.StartAsync(new BackendOptions
         {
-            Party = company.Id.ToUpperInvariant(),
-            Roles = company == Cpo ? BackendRoles.Cpo : BackendRoles.Emsp,
+            Party = party.ToUpperInvariant(),
+            Roles = roles,
             Listen = new IPEndPoint(_host, 0),
             StateFile = state,
             Time = Clock,

@@ -1,5 +1,6 @@
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
+using System.Text;
 
 namespace Tomada.Golden.Tests;
 
@@ -20,8 +21,22 @@ internal static class StoredResponses
 
     /// <summary>Asserts that every released field has its value, and every file its bytes. If
     /// routes of the control API are named, it checks only those.</summary>
-    public static async Task AssertSameAsync(
-        StoredCompanies stored, Company company, params string[] routes)
+    public static Task AssertSameAsync(
+        StoredCompanies stored, Company company, params string[] routes) =>
+        AssertSameAsync(stored, company, routes, path => s_live.GetValueOrDefault(path, []));
+
+    /// <summary>The same for a restored CPO, which holds its payments and warns about its drafts.
+    /// </summary>
+    public static Task AssertRestoredAsync(StoredCompanies stored) =>
+        AssertSameAsync(stored, stored.Cpo, [], path => path.Split('/') switch
+        {
+            [.., "bank", "review"] => ["toPay", "hold"],
+            [.., "invoices", _] => ["warnings"],
+            _ => s_live.GetValueOrDefault(path, []),
+        });
+
+    private static async Task AssertSameAsync(
+        StoredCompanies stored, Company company, string[] routes, Func<string, string[]> ignored)
     {
         JsonNode[] all =
         [
@@ -43,7 +58,7 @@ internal static class StoredResponses
                     .ForEach(ReplaceRetiredState);
             }
 
-            changes.AddRange(Compare(released, today, path, s_live.GetValueOrDefault(path, [])));
+            changes.AddRange(Compare(released, today, path, ignored(path)));
         }
 
         Assert.True(changes.Count == 0, $"{company.Id}:\n{string.Join('\n', changes)}");
@@ -100,6 +115,7 @@ internal static class StoredResponses
         if (released["json"] is null)
         {
             today["sha256"] = Convert.ToHexStringLower(SHA256.HashData(bytes));
+            today["csv"] = released["csv"] is null ? null : Encoding.UTF8.GetString(bytes);
         }
         else
         {

@@ -11,10 +11,14 @@ internal static class ReleaseRows
     public static TheoryData<string> With(string file) =>
     [
         .. Release.All.Where(each => each.Has(file))
-            .Select(each => AtLevelOf(each, new TheoryDataRow<string>(each.Name))),
+            .Select(each => new TheoryDataRow<string>(each.Name)
+                .InFullCheck(unless: each.Name == ReleasedProgram.Latest)),
     ];
 
-    public static T AtLevelOf<T>(Release release, T row)
+    /// <summary>Leaves a row about chains to the full check, unless they have the newest edition.
+    /// </summary>
+    public static T AtLevelOfChains<T>(Release release, T row)
         where T : TheoryDataRowBase =>
-        row.InFullCheck(unless: release.Name == ReleasedProgram.Latest);
+        row.InFullCheck(
+            unless: release.Name is ReleasedProgram.LatestEdition or ReleasedProgram.Latest);
 }

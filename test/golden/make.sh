@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Makes the golden data of a release: test/golden/make.sh COMMIT [PART ...]
-# The parts are chains, network, answers, ocpp, companies, billing and contracts (default: all).
+# The parts are chains, network, answers, ocpp, companies, billing, money and contracts.
+# The default is all of them.
 # The script builds maker/ and recorder/ among the sources of that commit. It never overwrites a
 # file that is already stored.
 set -eu
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 commit=$(git -C "$here" rev-parse "${1:?usage: test/golden/make.sh COMMIT [PART ...]}^{commit}")
 shift
-[ $# -gt 0 ] || set -- chains network answers ocpp companies billing contracts
+[ $# -gt 0 ] || set -- chains network answers ocpp companies billing money contracts
 target=$here/${commit:0:8}
 
 work=$(mktemp -d)
@@ -69,7 +70,7 @@ for part in "$@"; do
       ;;
     # This data is older than the retention of sessions from its first day. So a test that depends
     # on the real date fails at once.
-    companies | billing)
+    companies | billing | money)
       DOTNET_STARTUP_HOOKS=$maker GOLDEN_CLOCK_SHIFT_SECONDS=$((-500 * 86400)) make_part "$part"
       ;;
     *) make_part "$part" ;;

@@ -6,10 +6,15 @@ namespace Tomada.Testing.Nodes.Outside;
 /// </summary>
 internal static class ReleasedProgram
 {
-    public const string Latest = "2618b27a";
+    public const string Latest = "1e013219";
+
+    /// <summary>The release that froze the newest edition. Later ones store only one chain.
+    /// </summary>
+    public const string LatestEdition = "2618b27a";
 
     /// <summary>The revisions of all releases.</summary>
-    public static TheoryData<string> All => ["1f07707", "80d72838", "96e8ce3a", Latest];
+    public static TheoryData<string> All =>
+        ["1f07707", "80d72838", "96e8ce3a", "2618b27a", Latest];
 
     /// <summary>All releases for <c>./check --long</c>, and otherwise the latest.</summary>
     public static TheoryData<string> Checked => CheckLevel.IsLong ? All : [Latest];

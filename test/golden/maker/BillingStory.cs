@@ -20,18 +20,6 @@ internal sealed class BillingStory(CompanyNetwork network)
          "offlineBudget": [{"amount": 1500, "currency": "BRL"}]}
         """;
 
-    private const string Roads = """
-        <?xml version="1.0" encoding="UTF-8"?>
-        <osm version="0.6">
-        <node id="1" lat="-9.649" lon="-35.709"/><node id="2" lat="-9.600" lon="-35.700"/>
-        <node id="3" lat="-9.550" lon="-35.650"/><node id="4" lat="-9.590" lon="-35.760"/>
-        <way id="1"><nd ref="1"/><nd ref="2"/><nd ref="3"/><tag k="highway" v="primary"/>
-        <tag k="name" v="Avenida Dourada"/><tag k="maxspeed" v="80"/></way>
-        <way id="2"><nd ref="2"/><nd ref="4"/><tag k="highway" v="secondary"/>
-        <tag k="name" v="Rua São João"/><tag k="incline" v="3%"/></way>
-        </osm>
-        """;
-
     /// <summary>The EVSE of the MQTT station.</summary>
     public static EvseId MqttEvse { get; } = Evse(A, 5);
 
@@ -40,16 +28,12 @@ internal sealed class BillingStory(CompanyNetwork network)
 
     private RunningNode Cpo => network.Cpo;
 
-    private RunningNode Emsp => network.Emsp;
-
     public async Task RunAsync()
     {
         await network.FoundAsync(Rules.Default with { ArchiveThreshold = 0 }, Limits);
         await network.PublishAsync(MqttEvse, WithdrawnEvse);
-        await AddPlansAsync();
-        await File.WriteAllTextAsync(network["roads.osm"], Roads);
-        await ReleasedProgram.RunAsync(
-            "import", "osm", network["roads.osm"], "--out", network["br-aaa/roads.graph"]);
+        await AddPlansAsync(network.Emsp);
+        await network.ImportRoadsAsync();
         using MqttStation station =
             new(await Cpo.EnrolAsync("station", MqttStation.Name), MqttEvse, WithdrawnEvse);
         await new RebateStory(network, station).RunAsync();
@@ -66,12 +50,12 @@ internal sealed class BillingStory(CompanyNetwork network)
     }
 
     /// <summary>Gives a driver the second version of a plan, and a card another plan.</summary>
-    private async Task AddPlansAsync()
+    public static async Task AddPlansAsync(RunningNode emsp)
     {
-        await Emsp.EnrolAsync("car", "ana");
-        await Emsp.ControlAsync("cards", new { id = Card, driver = "ana", label = "1001" });
-        await Emsp.ControlAsync("cards", new { id = FleetCard, label = "fleet" });
-        await Emsp.ControlAsync("cards/sharing", new { all = true });
+        await emsp.EnrolAsync("car", "ana");
+        await emsp.ControlAsync("cards", new { id = Card, driver = "ana", label = "1001" });
+        await emsp.ControlAsync("cards", new { id = FleetCard, label = "fleet" });
+        await emsp.ControlAsync("cards/sharing", new { all = true });
         object markup = new
         {
             currency = "BRL",
@@ -90,12 +74,12 @@ internal sealed class BillingStory(CompanyNetwork network)
         await PutPlanAsync("Fleet", markup);
         await PutPlanAsync("Basic", markup);
         await PutPlanAsync("Basic", fixedPrice, markup);
-        JsonNode fleet = (await Emsp.ControlAsync("cards/search", new { })).Items("cards")
+        JsonNode fleet = (await emsp.ControlAsync("cards/search", new { })).Items("cards")
             .Single(each => each.Text("label") == "fleet");
-        await Emsp.ControlAsync("plans/assigned", new { plan = "Basic", driver = "ana" });
-        await Emsp.ControlAsync("plans/assigned", new { plan = "Fleet", card = fleet["number"] });
+        await emsp.ControlAsync("plans/assigned", new { plan = "Basic", driver = "ana" });
+        await emsp.ControlAsync("plans/assigned", new { plan = "Fleet", card = fleet["number"] });
 
         Task PutPlanAsync(string name, params object[] rules) =>
-            Emsp.ControlAsync("plans", new { name, rules });
+            emsp.ControlAsync("plans", new { name, rules });
     }
 }

@@ -18,8 +18,22 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
     private const int GatewayPort = 17_400;
     private const int CpoPort = 17_401;
     private const int EmspPort = 17_403;
+    private const int FirstPartnerPort = 17_405;
+
+    private const string Roads = """
+        <?xml version="1.0" encoding="UTF-8"?>
+        <osm version="0.6">
+        <node id="1" lat="-9.649" lon="-35.709"/><node id="2" lat="-9.600" lon="-35.700"/>
+        <node id="3" lat="-9.550" lon="-35.650"/><node id="4" lat="-9.590" lon="-35.760"/>
+        <way id="1"><nd ref="1"/><nd ref="2"/><nd ref="3"/><tag k="highway" v="primary"/>
+        <tag k="name" v="Avenida Dourada"/><tag k="maxspeed" v="80"/></way>
+        <way id="2"><nd ref="2"/><nd ref="4"/><tag k="highway" v="secondary"/>
+        <tag k="name" v="Rua São João"/><tag k="incline" v="3%"/></way>
+        </osm>
+        """;
 
     private readonly List<OcppCharger> _chargers = [];
+    private readonly List<SimulatedBackend> _partners = [];
 
     /// <summary>In Maceió, so that the planner finds it on the way to Recife.</summary>
     public static PutLocation Site { get; } = Location(A, "America/Maceio") with
@@ -78,8 +92,7 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
         await Cpo.ControlAsync("ocpp/gateway", new { listen = $"127.0.0.1:{GatewayPort}" });
         (Charger, ChargerPassword) =
             await AddChargerAsync(ChargerName, OcppCharger.Version16, Evse(A), Evse(A, 2));
-        await Charger.ReportAsync(1, "Available", default);
-        await Charger.ReportAsync(2, "Available", default);
+        await ReportAvailableAsync();
     }
 
     public async Task PublishAsync(params EvseId[] evses)
@@ -98,32 +111,71 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
         string password = (await Cpo.RunAsync(
             ["ocpp", "add", name, .. evses.Select(each => $"--evse={each}")]))
             .Trim().Split(' ')[^1];
-        await Eventually.UntilAsync(
-            () => Cpo.ControlAsync("ocpp/gateway"), gateway => (bool)gateway["isListening"]!);
-        _chargers.Add((await Eventually.UntilAsync(
-            () => OcppCharger.ConnectAsync(
-                new Uri($"ws://127.0.0.1:{GatewayPort}/"), name, password, version, default),
-            charger => charger is not null))!);
-        return (_chargers[^1], password);
+        return (await ConnectChargerAsync(name, password, version), password);
     }
 
-    /// <summary>Restarts the nodes at a later time. The backends must not exist yet.</summary>
+    /// <summary>Moves the clock of the maker, its backends and every node that starts later.
+    /// </summary>
+    public static void MoveClock(TimeSpan later)
+    {
+        StartupHook.ShiftedClock clock = (StartupHook.ShiftedClock)TimeProvider.System;
+        clock.Seconds += (long)later.TotalSeconds;
+        foreach ((string name, string value) in clock.Variables)
+        {
+            Environment.SetEnvironmentVariable(name, value);
+        }
+    }
+
+    /// <summary>Restarts the nodes at a later time. The first OCPP station reconnects.</summary>
     public async Task RestartAsync(TimeSpan later)
     {
         await Task.WhenAll(Nodes.Select(each => each.StopAsync()));
         Array.ForEach(Nodes, each => each.Dispose());
-        TimeSpan shift = TimeProvider.System.GetUtcNow() + later - DateTimeOffset.UtcNow;
-        foreach ((string name, string value) in
-            new StartupHook.ShiftedClock((long)Math.Round(shift.TotalSeconds)).Variables)
-        {
-            Environment.SetEnvironmentVariable(name, value);
-        }
-
-        StartupHook.Initialize();
+        MoveClock(later);
         await LaunchAsync();
 
         // A decision proves that the nodes have found each other.
         await Cpo.ApplyAsync(Site);
+        if (Charger is not null)
+        {
+            Charger =
+                await ConnectChargerAsync(ChargerName, ChargerPassword, OcppCharger.Version16);
+            await ReportAvailableAsync();
+        }
+    }
+
+    /// <summary>Connects an eMSP or a hub outside the network to the CPO.</summary>
+    /// <param name="name">The name of the connection.</param>
+    /// <param name="party">The partner's party.</param>
+    /// <param name="kind"><c>EMSP</c> or <c>HUB</c>.</param>
+    public async Task<SimulatedBackend> AddPartnerAsync(string name, string party, string kind)
+    {
+        SimulatedBackend partner = await SimulatedBackend.StartAsync(new BackendOptions
+        {
+            Party = party,
+            Roles = BackendRoles.Emsp,
+            Cards = 1,
+            Listen = new IPEndPoint(IPAddress.Loopback, FirstPartnerPort + _partners.Count),
+            StateFile = this[$"{party.ToLowerInvariant()}.backend.json"],
+        });
+        _partners.Add(partner);
+        await Cpo.ControlAsync("ocpi/connections", new
+        {
+            name,
+            parties = (string[])[party],
+            partner = kind,
+            url = partner.VersionsUrl,
+            token = partner.TokenA,
+        });
+        return partner;
+    }
+
+    /// <summary>Imports two invented roads into the CPO's data directory.</summary>
+    public async Task ImportRoadsAsync()
+    {
+        await File.WriteAllTextAsync(this["roads.osm"], Roads);
+        await ReleasedProgram.RunAsync(
+            "import", "osm", this["roads.osm"], "--out", this["br-aaa/roads.graph"]);
     }
 
     public async Task BackUpAsync()
@@ -151,10 +203,28 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
         Cpo?.Dispose();
         Emsp?.Dispose();
         foreach (IAsyncDisposable? each in
-            (IAsyncDisposable?[])[.. _chargers, CpoBackend, EmspBackend])
+            (IAsyncDisposable?[])[.. _chargers, .. _partners, CpoBackend, EmspBackend])
         {
             await (each?.DisposeAsync() ?? ValueTask.CompletedTask);
         }
+    }
+
+    private async Task<OcppCharger> ConnectChargerAsync(
+        string name, string password, string version)
+    {
+        await Eventually.UntilAsync(
+            () => Cpo.ControlAsync("ocpp/gateway"), gateway => (bool)gateway["isListening"]!);
+        _chargers.Add((await Eventually.UntilAsync(
+            () => OcppCharger.ConnectAsync(
+                new Uri($"ws://127.0.0.1:{GatewayPort}/"), name, password, version, default),
+            charger => charger is not null))!);
+        return _chargers[^1];
+    }
+
+    private async Task ReportAvailableAsync()
+    {
+        await Charger.ReportAsync(1, "Available", default);
+        await Charger.ReportAsync(2, "Available", default);
     }
 
     private async Task InitAsync(CompanyId company)

@@ -1,8 +1,3 @@
-using System.Net;
-using System.Text.Json;
-using System.Threading.Channels;
-using MQTTnet;
-using MQTTnet.Protocol;
 using Tomada.Primitives;
 
 namespace Tomada.Golden;
@@ -12,25 +7,12 @@ internal sealed class MqttStation(string secret, params EvseId[] evses) : IDispo
 {
     public const string Name = "mqtt-1";
 
-    private const string Topic = $"tomada/1/br-aaa/station/{Name}";
-
-    private readonly Channel<JsonNode> _replies = Channel.CreateUnbounded<JsonNode>();
-    private IMqttClient? _client;
-    private int _boots;
-    private int _sent;
+    private readonly MqttDevice _device = new(World.A, $"station/{Name}", secret);
 
     public async Task ConnectAsync(RunningNode node)
     {
-        _client?.Dispose();
-        _client = new MqttClientFactory().CreateMqttClient();
-        _client.ApplicationMessageReceivedAsync += message => _replies.Writer.WriteAsync(
-            JsonNode.Parse(message.ApplicationMessage.ConvertPayloadToString())!["body"]!).AsTask();
-        await _client.ConnectAsync(new MqttClientOptionsBuilder()
-            .WithEndPoint(IPEndPoint.Parse(node.Broker)).WithClientId($"station/{Name}")
-            .WithCredentials($"station/{Name}", secret).Build());
-        await _client.SubscribeAsync($"{Topic}/dn/reply/#");
-        (_boots, _sent) = (_boots + 1, 0);
-        await RequestAsync(
+        await _device.ConnectAsync(node);
+        await _device.RequestAsync(
             "boot",
             new { model = "One", firmware = "1", evses = evses.Select(x => $"{x}"), adHoc = true });
     }
@@ -41,7 +23,7 @@ internal sealed class MqttStation(string secret, params EvseId[] evses) : IDispo
     {
         JsonObject report = new()
         {
-            ["session"] = NewId(),
+            ["session"] = MqttDevice.NewId(),
             ["evse"] = $"{evse}",
             ["connector"] = 1,
             ["startedAt"] = $"{start}",
@@ -54,7 +36,7 @@ internal sealed class MqttStation(string secret, params EvseId[] evses) : IDispo
         };
         if (card is not null)
         {
-            JsonNode? granted = await RequestAsync(
+            JsonNode? granted = await _device.RequestAsync(
                 "authorize", new { card, evse = $"{evse}", startedAt = $"{start}" });
             report["authorization"] = $"{granted!["authorization"]}";
         }
@@ -64,25 +46,8 @@ internal sealed class MqttStation(string secret, params EvseId[] evses) : IDispo
             report["doubt"] = new JsonObject { ["why"] = doubt, ["claimedWh"] = 612_300 };
         }
 
-        await RequestAsync("report", report);
+        await _device.RequestAsync("report", report);
     }
 
-    public void Dispose() => _client?.Dispose();
-
-    private static Guid NewId() => Guid.CreateVersion7(TimeProvider.System.GetUtcNow());
-
-    private async Task<JsonNode?> RequestAsync(string op, object body)
-    {
-        return (await Eventually.UntilAsync(SendAsync, each => $"{each["code"]}" == "OK"))["body"];
-
-        async Task<JsonNode> SendAsync()
-        {
-            string ts = OcppCharger.Now;
-            string message = JsonSerializer.Serialize(
-                new { v = 1, id = NewId(), ts, bs = _boots, seq = ++_sent, body });
-            await _client!.PublishStringAsync(
-                $"{Topic}/up/request/{op}", message, MqttQualityOfServiceLevel.AtLeastOnce);
-            return await _replies.Reader.ReadAsync().AsTask().WaitAsync(Eventually.Timeout);
-        }
-    }
+    public void Dispose() => _device.Dispose();
 }

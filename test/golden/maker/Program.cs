@@ -14,6 +14,7 @@ return args[2] switch
     "ocpp" => await MakeGatewayAsync(),
     "companies" => await MakeCompaniesAsync(),
     "billing" => await MakeBillingAsync(),
+    "money" => await MakeMoneyAsync(),
     "contracts" => MakeContracts(),
     _ => throw new ArgumentException($"Unknown part '{args[2]}'."),
 };
@@ -106,9 +107,6 @@ async Task<int> MakeCompaniesAsync()
     }
 
     Archive.PackFolder(work, Path.Combine(target, "companies.tar.br"));
-
-    // This comes after the archive, because opening a database merges its write-ahead log.
-    Texts.WriteSchemas(Path.Combine(target, "schemas.txt"), Path.Combine(work, World.A.Value));
     return 0;
 }
 
@@ -120,6 +118,21 @@ async Task<int> MakeBillingAsync()
     }
 
     Archive.PackFolder(work, Path.Combine(target, "billing.tar.br"));
+    return 0;
+}
+
+async Task<int> MakeMoneyAsync()
+{
+    await using (CompanyNetwork network = new(work))
+    {
+        using MoneyStory story = new(network);
+        await story.RunAsync();
+    }
+
+    Archive.PackFolder(work, Path.Combine(target, "money.tar.br"));
+
+    // This comes after the archive, because opening a database merges its write-ahead log.
+    Texts.WriteSchemas(Path.Combine(target, "schemas.txt"), Path.Combine(work, World.A.Value));
     return 0;
 }
 

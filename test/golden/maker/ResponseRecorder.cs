@@ -69,6 +69,50 @@ internal sealed class ResponseRecorder(CompanyNetwork network)
         await File.WriteAllTextAsync(network["responses.json"], $"{_responses}\n");
     }
 
+    /// <summary>Stores what both companies have booked, and every document made from it.</summary>
+    /// <param name="months">The months with sales, oldest first. The last one is still open.
+    /// </param>
+    public async Task StoreMoneyAsync(DateOnly[] months)
+    {
+        int[] outside = [.. months[..^1].Select(PartnerStory.PeriodOf)];
+        foreach (RunningNode node in network.Nodes)
+        {
+            int[] periods = node == network.Cpo ? [1, 2, .. outside] : [1, 2];
+            List<string> paths =
+            [
+                "cpo-sessions", "driver-sessions", "session-history", "session-history/totals",
+                "session-history/file", "session-history?fees=true", "cdrs", "plans", "outside",
+                "agreements", "bank/review", "map",
+                .. months.Select(month => $"driver-bills?month={month:yyyy-MM}"),
+                .. months.Select(month => $"driver-bills/file?month={month:yyyy-MM}"),
+                .. from fee in (await node.ControlAsync("session-history?fees=true")).Items("items")
+                   select $"session-history/detail?id={fee["id"]}",
+            ];
+            foreach (int period in periods)
+            {
+                JsonNode invoices = await node.ControlAsync($"invoices/{period}");
+
+                // A draft has the date of its download, so only issued files are stored.
+                paths.AddRange(
+                [
+                    $"statements/{period}/file?format=csv", $"invoices/{period}",
+                    .. from invoice in invoices.Items("items")
+                       where invoice["issuedOn"] is not null
+                       from file in invoice["files"]!.AsObject()
+                       where file.Value is not null
+                       select $"invoices/{period}/file?name={file.Value}",
+                ]);
+            }
+
+            foreach (string path in paths)
+            {
+                await RecordAsync(node, "control", $"/control/v1/{path}", 200, node.Token);
+            }
+        }
+
+        await File.WriteAllTextAsync(network["responses.json"], $"{_responses}\n");
+    }
+
     private async Task RecordControlAsync(RunningNode node)
     {
         string token = (string)(await node.ControlAsync(
@@ -130,6 +174,7 @@ internal sealed class ResponseRecorder(CompanyNetwork network)
             ["type"] = type,
             ["json"] = json,
             ["sha256"] = json is null ? Convert.ToHexStringLower(SHA256.HashData(bytes)) : null,
+            ["csv"] = type == "text/csv" ? Encoding.UTF8.GetString(bytes) : null,
         });
         return json;
     }

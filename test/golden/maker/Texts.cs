@@ -23,8 +23,9 @@ internal static class Texts
     public static void WriteSchemas(string path, string dataDirectory)
     {
         using StreamWriter text = new(path);
-        foreach (string file in
-            Directory.GetFiles(dataDirectory, "*.db").Order(StringComparer.Ordinal))
+        foreach (string file in Directory
+            .GetFiles(dataDirectory, "*.db", SearchOption.AllDirectories)
+            .Order(StringComparer.Ordinal))
         {
             using SqliteConnection db = new($"Data Source={file};Pooling=False");
             db.Open();
@@ -33,7 +34,7 @@ internal static class Texts
                 + "UNION ALL SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL",
                 db);
             using SqliteDataReader rows = query.ExecuteReader();
-            text.WriteLine($"-- {Path.GetFileName(file)}");
+            text.WriteLine($"-- {Path.GetRelativePath(dataDirectory, file)}");
             while (rows.Read())
             {
                 text.WriteLine($"{rows.GetString(0)};");
