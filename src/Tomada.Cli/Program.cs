@@ -10,10 +10,9 @@ if (EmbeddedLibraries.Exist)
     UseEmbeddedLibraries();
 }
 
-RootCommand program = CommandTree.Create();
 if (args is [Completion.Request, .. var typed])
 {
-    foreach (string candidate in Completion.Candidates(program, typed))
+    foreach (string candidate in CommandTree.Complete(typed))
     {
         Console.WriteLine(candidate);
     }
@@ -22,7 +21,7 @@ if (args is [Completion.Request, .. var typed])
 }
 
 ConnectionBudget.RaiseLimit();
-ParseResult parsed = program.Parse(args);
+ParseResult parsed = CommandTree.CreateFor(args).Parse(args);
 if ((WindowsSupport.Rejection(parsed) ?? DirectoryOwner.Become(parsed)) is { } rejection)
 {
     await Console.Error.WriteLineAsync(rejection);

@@ -12,6 +12,8 @@ namespace Tomada.Cli;
 /// </summary>
 internal sealed class VersionLines : SynchronousCommandLineAction
 {
+    public const string Alias = "version";
+
     public override bool Terminating => true;
 
     public override bool ClearsParseErrors => true;
@@ -19,6 +21,7 @@ internal sealed class VersionLines : SynchronousCommandLineAction
     public static RootCommand AddTo(RootCommand root)
     {
         VersionOption version = root.Options.OfType<VersionOption>().Single();
+        version.Aliases.Add(Alias);
         version.Action = new VersionLines();
         version.Description = "Print the version and the newest supported edition of the rules.";
         return root;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Tomada.Cli.Help;
 using Tomada.Common;
 
 namespace Tomada.Cli.Commands;
@@ -11,9 +12,7 @@ internal static class CommandLine
     {
         if (parsed.Errors.Count > 0)
         {
-            await Console.Error.WriteLineAsync(
-                $"tomada: {MissingValue(parsed) ?? WrongNumber(parsed) ?? OneLine(parsed)} "
-                + $"See 'tomada{Words(parsed.CommandResult)} --help'.");
+            await Console.Error.WriteLineAsync($"tomada: {DescribeError(parsed)}");
             return ExitCodes.Usage;
         }
 
@@ -38,10 +37,34 @@ internal static class CommandLine
         }
     }
 
-    /// <summary>The words of a command after the program's own name.</summary>
-    private static string Words(CommandResult command) => command.Parent is CommandResult above
-        ? $"{Words(above)} {command.Command.Name}"
-        : "";
+    /// <summary>Describes the most useful error of a command line, and what to do next.</summary>
+    public static string DescribeError(ParseResult parsed)
+    {
+        string? wrongValue = MissingValue(parsed) ?? WrongNumber(parsed);
+        if (wrongValue is not null || parsed.UnmatchedTokens is not [var unknown, ..])
+        {
+            return $"{wrongValue ?? OneLine(parsed)} "
+                + HelpText.Pointer(parsed.CommandResult.Command);
+        }
+
+        Command command = CommandBefore(parsed, unknown);
+        return $"{OneLine(parsed)}{Suggestion.For(command, unknown)} {HelpText.Pointer(command)}";
+    }
+
+    /// <summary>The parser skips an unknown word, and can find a command after it.</summary>
+    private static Command CommandBefore(ParseResult parsed, string unknown)
+    {
+        CommandResult result = parsed.CommandResult;
+        int later = unknown.StartsWith('-') ? 0 : parsed.Tokens.Reverse()
+            .TakeWhile(each => each.Type == TokenType.Command || each.Value != unknown)
+            .Count(each => each.Type == TokenType.Command);
+        for (; later > 0 && result.Parent is CommandResult above; later--)
+        {
+            result = above;
+        }
+
+        return result.Command;
+    }
 
     // An unknown word is a more useful error than the errors that follow from it.
     private static string OneLine(ParseResult parsed)

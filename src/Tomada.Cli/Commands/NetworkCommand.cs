@@ -21,16 +21,8 @@ internal static class NetworkCommand
     {
         Option<DirectoryInfo> data = Options.Data();
         Command status = new("status", NetworkHelp.Status) { data };
-        status.SetAction(async (parsed, stop) =>
-        {
-            string directory = parsed.GetRequiredValue(data).FullName;
-            using ControlClient control = ControlClient.Open(directory);
-            Show(
-                await control.StatusAsync(stop),
-                await control.NetworkAsync(stop),
-                NodeEndpoints.TryLoad(directory)?.Http);
-            return ExitCodes.Passed;
-        });
+        status.SetAction(
+            (parsed, stop) => ShowStatusAsync(parsed.GetRequiredValue(data).FullName, stop));
         Command network = new("network", "Show the network's status and manage its members.")
         {
             status, NetworkUpgrade.Create(), new Recovery.RecoverCommand(),
@@ -41,6 +33,16 @@ internal static class NetworkCommand
         }
 
         return network;
+    }
+
+    public static async Task<int> ShowStatusAsync(string directory, CancellationToken stop)
+    {
+        using ControlClient control = ControlClient.Open(directory);
+        Show(
+            await control.StatusAsync(stop),
+            await control.NetworkAsync(stop),
+            NodeEndpoints.TryLoad(directory)?.Http);
+        return ExitCodes.Passed;
     }
 
     private static void Show(StatusAnswer status, NetworkAnswer network, string? page)

@@ -15,9 +15,9 @@ internal static class CommandGroups
     {
         ["tomada"] =
         [
-            ("Get started", "demo start"),
+            ("Get started", "demo start status doctor help"),
             ("Operate a node",
-                "init node network keys doctor backup recover restore standby promote staff "
+                "init node network keys backup recover restore standby promote staff "
                 + "token rebuild broker completion"),
             ("Run a charging business", "company ocpi ocpp device card meter session import price"),
             ("Simulate and inspect (sim and bench need the source)",

@@ -16,8 +16,15 @@ internal sealed partial class HelpText : SynchronousCommandLineAction
 {
     public const int Columns = 100;
 
+    /// <summary>The command that lists all others, so that the overview need not.</summary>
+    public const string CommandName = "help";
+
     /// <summary>A longer name gets a line of its own, above its description.</summary>
     private const int NameColumnsMax = 30;
+
+    private const string MoreCommands =
+        "More commands operate a node, run a charging business, simulate cars and audit the "
+        + "ledger.\nTo list them, run: tomada help --all";
 
     public override bool ClearsParseErrors => true;
 
@@ -42,11 +49,17 @@ internal sealed partial class HelpText : SynchronousCommandLineAction
 
     public static string Summary(Symbol symbol) => (symbol.Description ?? "").Split('\n')[0];
 
-    /// <summary>Returns the whole help of a command.</summary>
-    public static string Of(Command command)
+    /// <summary>Returns the last sentence of a usage error, which names the help to read.</summary>
+    public static string Pointer(Command command) => $"See '{PathOf(command)} --help'.";
+
+    /// <summary>Returns the help of a command.</summary>
+    /// <param name="command">The command, or the program itself.</param>
+    /// <param name="listsAll">Whether the program's help goes beyond its first group.</param>
+    public static string Of(Command command, bool listsAll = false)
     {
         string[] description = Examples().Split(command.Description ?? "", 2);
-        CommandGroup[] groups = [.. CommandGroups.Of(command)];
+        bool isShort = !listsAll && command.Subcommands.Any(each => each.Name == CommandName);
+        CommandGroup[] groups = [.. CommandGroups.Of(command).Take(isShort ? 1 : int.MaxValue)];
         int width = groups.SelectMany(each => each.Commands)
             .Select(each => each.Name.Length).DefaultIfEmpty().Max();
         string[] sections =
@@ -57,6 +70,7 @@ internal sealed partial class HelpText : SynchronousCommandLineAction
                 group.Title,
                 [.. group.Commands.Select(each => (each.Name, Summary(each)))],
                 width)),
+            isShort ? MoreCommands : "",
             Table("Arguments", [.. command.Arguments.Where(each => !each.Hidden).Select(Row)]),
             Table("Options", [.. OptionsOf(command).Select(Row)]),
             Paragraphs(description.ElementAtOrDefault(1) ?? ""),

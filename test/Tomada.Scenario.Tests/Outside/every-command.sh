@@ -51,6 +51,7 @@ vote() {
 
 without_a_node() {
   ok 'edition' tomada --version
+  ok 'promote' tomada help --all
   ok 'complete' tomada completion bash
   ok 'dolphin' tomada cars
   ok '' tomada cars byd-dolphin --out model.json
@@ -78,6 +79,7 @@ set_up_in_the_browser() {
   ok 'signInCode' get "${link%/company*}/setup/company" -d "{\"secret\": \"${link#*=}\", $form}"
   soon '#code=' cat eco.log
   soon 'RUNNING' tomada network status --data eco
+  ok 'RUNNING' tomada status --data eco
   stop eco
 }
 
