@@ -43,7 +43,7 @@ internal static class OutsideTokensBench
 
     private static async Task EnableAsync(DemoCompany cpo, string[] parties, CancellationToken stop)
     {
-        using HttpClient http = new(new SocketsHttpHandler { UseProxy = false });
+        using HttpClient http = new();
         http.DefaultRequestHeaders.Authorization =
             new("Bearer", ControlToken.LoadOrCreate(cpo.DataDirectory));
         using JsonContent body = JsonContent.Create(

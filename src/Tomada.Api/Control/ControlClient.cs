@@ -45,8 +45,11 @@ public sealed class ControlClient : IDisposable
                     + $"{NodeEndpoints.FileName}. Check --data and your current folder.");
         }
 
-        HttpClient http =
-            new(new SocketErrorHandler()) { BaseAddress = new Uri($"http://{control}") };
+        // A proxy would see the token.
+        HttpClient http = new(new SocketErrorHandler(new SocketsHttpHandler { UseProxy = false }))
+        {
+            BaseAddress = new Uri($"http://{control}"),
+        };
         http.DefaultRequestHeaders.Authorization =
             new AuthenticationHeaderValue("Bearer", ControlToken.LoadOrCreate(directory));
         return new ControlClient(http, directory);

@@ -16,6 +16,12 @@ internal static class CommandLine
             return ExitCodes.Usage;
         }
 
+        // The version and the help send no request, and would only wait for the HTTP library.
+        if (parsed.Action is not (VersionLines or HelpText))
+        {
+            LoopbackBypass.Install();
+        }
+
         try
         {
             return await parsed.InvokeAsync(

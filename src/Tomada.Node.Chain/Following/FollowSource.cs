@@ -32,7 +32,7 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
     private const int DetailLengthMax = 300;
 
     private readonly HttpClient _http = new(
-        new SocketErrorHandler((options.Connect ?? Connect)(address)))
+        new SocketErrorHandler(options.Connect?.Invoke(address) ?? CreateHandler()))
     {
         BaseAddress = new Uri(address.AbsoluteUri.TrimEnd('/') + "/v1/follow/"),
         Timeout = Timeout.InfiniteTimeSpan,
@@ -82,11 +82,10 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
 
     public void Dispose() => _http.Dispose();
 
-    private static SocketsHttpHandler Connect(Uri address) => new()
+    private static SocketsHttpHandler CreateHandler() => new()
     {
         // A redirect could lead the follower to an address that its operator did not name.
         AllowAutoRedirect = false,
-        UseProxy = !address.IsLoopback,
         PooledConnectionLifetime = TimeSpan.FromMinutes(1),
     };
 

@@ -15,7 +15,7 @@ namespace Tomada.Network.Tests.Chart;
 internal sealed class PodRunner(ApiServer cluster, CancellationToken stop) : IDisposable
 {
     private readonly TempDirectory _disks = new();
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly HttpClient _http = new();
 
     /// <summary>Returns the folder of a PersistentVolumeClaim.</summary>
     public string ClaimOf(string name) =>

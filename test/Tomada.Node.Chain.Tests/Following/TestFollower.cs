@@ -104,7 +104,7 @@ internal sealed class TestFollower : IAsyncDisposable, ILoggerFactory, ILogger
 }
 
 /// <summary>Passes a follower's requests to a real node, and can change the responses.</summary>
-internal sealed class FaultyLink() : DelegatingHandler(new SocketsHttpHandler { UseProxy = false })
+internal sealed class FaultyLink() : DelegatingHandler(new SocketsHttpHandler())
 {
     /// <summary>Replaces every response; null for none.</summary>
     public Func<CancellationToken, Task<HttpResponseMessage>>? Instead { get; set; }

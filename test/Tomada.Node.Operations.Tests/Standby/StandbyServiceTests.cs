@@ -13,7 +13,7 @@ namespace Tomada.Node.Operations.Tests.Standby;
 [FullCheck]
 public sealed class StandbyServiceTests
 {
-    private static readonly HttpClient s_http = new(new SocketsHttpHandler { UseProxy = false });
+    private static readonly HttpClient s_http = new();
 
     private static CancellationToken Stop => PairWorld.Stop;
 

@@ -13,7 +13,6 @@ public sealed class SocketErrorHandlerTests
         server.Start();
         using SocketErrorHandler handler = new(new SocketsHttpHandler
         {
-            UseProxy = false,
             ConnectCallback = (_, stop) => ConnectAndResetAsync(server, stop),
         });
         using HttpClient http = new(handler, disposeHandler: false);

@@ -17,7 +17,7 @@ public sealed class PublicPortTests : IDisposable
 {
     private static readonly PageOrigin s_url = PageOrigin.Parse("https://localhost");
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly HttpClient _http = new();
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

@@ -45,7 +45,6 @@ internal sealed class ReverseProxy : IAsyncDisposable
     /// <summary>A visitor that connects from its own loopback address.</summary>
     public HttpClient Visitor(string address) => new(new SocketsHttpHandler
     {
-        UseProxy = false,
         AllowAutoRedirect = false,
 #pragma warning disable CA5359 // The proxy's certificate is made for this test.
         SslOptions = { RemoteCertificateValidationCallback = (_, _, _, _) => true },

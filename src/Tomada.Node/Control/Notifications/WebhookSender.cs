@@ -57,9 +57,7 @@ internal sealed class WebhookSender(TimeProvider clock)
         request.Headers.Add("webhook-id", id);
         request.Headers.Add("webhook-timestamp", now);
         request.Headers.Add("webhook-signature", Sign(to.Secret, id, now, body));
-        using SocketsHttpHandler handler = OcpiClient.CreateHandler();
-        handler.UseProxy = !url.IsLoopback;
-        using SocketErrorHandler guarded = new(handler);
+        using SocketErrorHandler guarded = new(OcpiClient.CreateHandler());
         using HttpMessageInvoker http = new(guarded, disposeHandler: false);
         try
         {

@@ -11,7 +11,7 @@ namespace Tomada.Node.Tests.Finance.Months;
 /// <summary>One company's node, as its staff reach it through the control API.</summary>
 internal sealed class Member(TestNetwork network, InProcessNode node, CompanyId id, string iban)
 {
-    private static readonly HttpClient s_http = new(new SocketsHttpHandler { UseProxy = false });
+    private static readonly HttpClient s_http = new();
 
     public InProcessNode Node => node;
 
