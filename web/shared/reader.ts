@@ -14,8 +14,8 @@ function savedLanguage(): Language | null {
   }
 }
 
-// Unit tests run without a browser.
-const preferred = typeof navigator === 'undefined' ? [] : navigator.languages;
+// Unit tests run without a browser. Node has a navigator too, with the machine's language.
+const preferred = typeof document === 'undefined' ? [] : navigator.languages;
 
 export const language = writable<Language>(savedLanguage() ?? pickLanguage(preferred));
 
