@@ -15,5 +15,9 @@ end() {
 trap end EXIT
 # The compiler would spend half its time on profiling and recompiling itself (400 is hexadecimal).
 export DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=400
-TMPDIR=$folder dotnet build -c Release -nologo -nodeReuse:false -v "${TOMADA_BUILD_VERBOSITY:-quiet}" \
+# Scripts read the output, so it must be plain and in English.
+export DOTNET_CLI_UI_LANGUAGE=en
+# A later option overrides TreatWarningsAsErrors. This one also applies to earlier releases.
+TMPDIR=$folder dotnet build -c Release -nologo -nodeReuse:false -tl:off \
+  -v "${TOMADA_BUILD_VERBOSITY:-quiet}" -p:TreatWarningsAsErrors=false \
   -p:UseSharedCompilation=true "-p:SharedCompilationId=$compiler" "$@"

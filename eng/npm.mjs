@@ -15,8 +15,12 @@ export const modifiedMs = (path) => statSync(path, { throwIfNoEntry: false })?.m
  * @param {string} command
  */
 export function npm(folder, command) {
+  // With NODE_ENV=development, Vite would build the web apps without their service workers.
+  const env = { ...process.env, NODE_ENV: undefined };
   // On Windows, npm is a batch file, which only a shell can start.
-  const { status } = spawnSync(`npm ${command}`, { cwd: folder, shell: true, stdio: 'inherit' });
+  const { status } = spawnSync(`npm ${command}`, {
+    cwd: folder, env, shell: true, stdio: 'inherit',
+  });
   if (status !== 0) {
     console.error(`error: 'npm ${command}' failed in ${folder}`);
     process.exit(1);
@@ -34,7 +38,9 @@ export function install(folder, option) {
   const installedMs = Math.max(modifiedMs(stamp + option), modifiedMs(`${stamp}--include=dev`));
   if (installedMs <= modifiedMs(join(folder, 'package-lock.json'))) {
     console.log('step: Downloading the npm packages');
-    npm(folder, `ci --no-audit --no-fund --prefer-offline --loglevel=error ${option}`);
+    // Vite's native code is an optional package, which a user's settings may omit.
+    const options = `--include=optional ${option}`;
+    npm(folder, `ci --no-audit --no-fund --prefer-offline --loglevel=error ${options}`);
     writeFileSync(stamp + option, '');
   }
 }

@@ -69,4 +69,4 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 22
-      - run: dotnet build -p:RunAnalyzers=false
+      - run: dotnet build -p:RunAnalyzers=false -p:TreatWarningsAsErrors=true

@@ -57,7 +57,7 @@ step_build() {
 build_with_analyzers() {
   echo "Compiling every project with the analyzers"
   node eng/build-pages.mjs > /dev/null &
-  eng/build.sh Tomada.slnx && touch "$results/analyzed"
+  eng/build.sh Tomada.slnx -p:TreatWarningsAsErrors=true && touch "$results/analyzed"
 }
 
 is_analyzed() { [ -e "$results/analyzed" ]; }
@@ -90,7 +90,8 @@ step_analyzers() {
     return
   fi
   eng/build.sh Tomada.slnx --artifacts-path "$root/artifacts/analyzed" -p:SkipPages=true \
-    -p:CopyLocalLockFileAssemblies=false -p:DebugType=none -p:Optimize=false
+    -p:TreatWarningsAsErrors=true -p:CopyLocalLockFileAssemblies=false -p:DebugType=none \
+    -p:Optimize=false
 }
 
 step_format() { dotnet format whitespace --folder --verify-no-changes --exclude artifacts; }

@@ -33,7 +33,7 @@ echo "v\${STUB_VERSION:-24.0.0}"
 END
 stub npm << 'END'
 printf '%s ' "$1" >> "$CALLS"
-[ -z "$STUB_FAILS" ] || exit 1
+[ -z "$STUB_FAILS$NODE_ENV" ] || exit 1
 mkdir -p node_modules ../src/Tomada.Node/wwwroot
 [ "$1" = ci ] || touch ../src/Tomada.Node/wwwroot/index.html
 END
@@ -88,5 +88,5 @@ rm -f "$bin/perl"
 make_old
 touch -t 200101010000 "$CLONE"/web/{index.html,node_modules/.installed*}
 expect 3 ".*error: 'npm run.*the build failed.*" STUB_FAILS=1 tomada demo
-expect 0 '.*Building the web apps.*ran demo' tomada demo
+expect 0 '.*Building the web apps.*ran demo' NODE_ENV=development tomada demo
 expect_calls 'run run build'
