@@ -1,6 +1,7 @@
 import { mount, type Component } from 'svelte';
 import './app.css';
 import './forms.css';
+import { takeLanguageFromAddress } from './languageLink';
 
 /** The worker downloads every file of its app, which would delay the first page's own requests. */
 const workerDelayMs = 2_000;
@@ -11,6 +12,7 @@ export function start(app: Component, page: 'index' | 'drive' | 'company' | 'dem
   if (target === null) {
     throw new Error(`${page}.html has no element with the id "app".`);
   }
+  takeLanguageFromAddress();
   mount(app, { target });
 
   // The demo's page is of no use without its process.

@@ -3,19 +3,15 @@ import { integer, type Language } from './format';
 
 export type Values = Record<string, string | number>;
 
-/** Picks the first supported language of the browser's list; English by default. */
-export function pickLanguage(preferred: readonly string[]): Language {
-  for (const tag of preferred) {
-    const language = tag.toLowerCase().split('-')[0];
-    if (language === 'pt') {
-      return 'pt-BR';
-    }
-    if (language === 'en') {
-      return 'en';
-    }
-  }
-  return 'en';
+/** Returns the supported language of a tag such as "pt" or "en-GB", if there is one. */
+export function languageOf(tag: string): Language | undefined {
+  const language = tag.toLowerCase().split('-')[0];
+  return language === 'pt' ? 'pt-BR' : language === 'en' ? 'en' : undefined;
 }
+
+/** Picks the first supported language of the browser's list; English by default. */
+export const pickLanguage = (preferred: readonly string[]): Language =>
+  preferred.map(languageOf).find((each) => each !== undefined) ?? 'en';
 
 const placeholder = /\{(\w+)(?:\|([^|{}]*)\|([^|{}]*))?\}/g;
 
