@@ -122,6 +122,17 @@ describe('a trip', () => {
     expect(shown(late, replacement)).toEqual([['reserved', 'a/1', 'b/1']]);
   });
 
+  test.each<[string, Partial<Stop>[]]>([
+    ['partial', [{ state: 'FULFILLED' }, { state: 'CANCELED' }, { state: 'CANCELED' }]],
+    ['partial', [{ state: 'FULFILLED' }, { canceledAt: iso(8) }]],
+    ['completed', [{ state: 'CANCELED' }, { state: 'FULFILLED' }]],
+    ['canceled', [{ state: 'CANCELED' }, { state: 'CANCELED' }]],
+    ['reserved', [{ state: 'FULFILLED' }, {}, { state: 'CANCELED' }]],
+  ])('is %s with the stops %j', (status, stops) => {
+    const legs = stops.map((more, i) => stop(`a/${i + 1}`, 8 + 2 * i, more));
+    expect(shown(trip('a', legs))[0]?.[0]).toBe(status);
+  });
+
   test('is listed by its next stop, before the ended ones', () => {
     expect(shown(...[5, 14, 7, 10].map((from) => trip(`${from}`, [stop(`${from}/1`, from)]))))
       .toEqual([['reserved', '10/1'], ['reserved', '14/1'], ['unused', '7/1'], ['unused', '5/1']]);

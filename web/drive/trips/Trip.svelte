@@ -58,9 +58,12 @@
   const changed = $derived(
     stops.find((each) => typeof dialog === 'object' && each.leg === dialog?.leg));
   const wasChanged = $derived(isChanged(journey, now));
+  // A driver who has canceled the last stop may still be going to the destination.
+  const isOnLastDrive = $derived(
+    (status === 'completed' || status === 'partial') && now < Date.parse(route?.arrival ?? ''));
   // A replaced stop is listed only if a new plan has taken over the rest of the trip.
   const isAhead = $derived(stops.every((each) => each.state !== 'REPLACED')
-    && (isActive(status) || (status === 'completed' && now < Date.parse(route?.arrival ?? ''))));
+    && (isActive(status) || isOnLastDrive));
   const needsCheck = $derived(
     route !== undefined && wasChanged && isAhead && problems.length === 0 && !isBusy);
   const checked = watchCheck(() => (needsCheck ? journey : undefined));
@@ -189,7 +192,7 @@
         <StopFacts stop={next} checked={checked()} />
         <StopDetails stop={next} {isBusy} change={(kind) => void change(kind, next)} />
       </section>
-    {:else if route && status === 'completed' && now < Date.parse(route.arrival)}
+    {:else if route && isOnLastDrive}
       {@const label = $t('navigate.end', { place: visible(route.to.name) })}
       <Navigate place={route.to} {label} isPrimary />
     {/if}

@@ -127,16 +127,16 @@ export function rootOf(id: string, trips: readonly Trip[]): Trip | undefined {
   return (trip?.within && rootOf(trip.within.trip, trips)) ?? trip;
 }
 
-/** The first status that any stop has is also the status of the trip. */
+/** A trip has the first status that any of its stops has. Only a trip can be partial. */
 const statuses = [
   'problem', 'charging', 'reserved', 'waiting',
-  'completed', 'failed', 'unused', 'canceled', 'ended',
+  'completed', 'partial', 'failed', 'unused', 'canceled', 'ended',
 ] as const;
 export type Status = (typeof statuses)[number];
 
 export const tones: Record<Status, Tone> = {
   problem: 'bad', charging: 'good', reserved: 'good', waiting: 'wait', completed: 'calm',
-  failed: 'bad', unused: 'calm', canceled: 'calm', ended: 'calm',
+  partial: 'calm', failed: 'bad', unused: 'calm', canceled: 'calm', ended: 'calm',
 };
 
 /**
@@ -166,8 +166,12 @@ export function statusOf(stop: Stop, nowMs: number): Status {
   }
 }
 
-export const tripStatus = (stops: readonly Stop[], nowMs: number): Status =>
-  statuses.find((status) => stops.some((stop) => statusOf(stop, nowMs) === status)) ?? 'ended';
+/** A trip whose rest was canceled after a charge is partial. A skipped stop changes nothing. */
+export function tripStatus(stops: readonly Stop[], nowMs: number): Status {
+  const ofStops = stops.map((stop) => statusOf(stop, nowMs));
+  const first = statuses.find((status) => ofStops.includes(status)) ?? 'ended';
+  return first === 'completed' && ofStops.at(-1) === 'canceled' ? 'partial' : first;
+}
 
 export const isActive = (status: Status) => statuses.indexOf(status) <= statuses.indexOf('waiting');
 

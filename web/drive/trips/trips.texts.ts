@@ -6,6 +6,7 @@ export const t = texts({
   'status.reserved': ['Reserved', 'Reservada'],
   'status.waiting': ['On the waiting list', 'Na lista de espera'],
   'status.completed': ['Completed', 'Concluída'],
+  'status.partial': ['Partly completed', 'Concluída em parte'],
   'status.failed': ['Canceled by the operator', 'Cancelada pela operadora'],
   'status.unused': ['Not used', 'Não utilizada'],
   'status.canceled': ['Canceled', 'Cancelada'],

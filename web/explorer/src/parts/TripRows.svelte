@@ -4,19 +4,20 @@
   import type { Trip } from '../api';
   import { nameOf, t } from '../world';
   import Company from './Company.svelte';
-  import State from './State.svelte';
   import Time from './Time.svelte';
+  import TripState from './TripState.svelte';
 
   const { trips, label }: { trips: readonly Trip[]; label: string } = $props();
 </script>
 
 {#if trips.length > 0}
   <ul class="rows" aria-label={label}>
-    {#each trips as { id, legs, state, home, proposedAt } (id)}
+    {#each trips as trip (trip.id)}
+      {@const { id, legs, home, proposedAt } = trip}
       <li>
         <a href={link(['trips', id])}>{legs.map((leg) => $nameOf(leg.evse)).join(' → ')}</a>
         <div class="row soft small">
-          <State {state} />
+          <TripState {trip} />
           <Company id={home} />
           <Time value={proposedAt} />
         </div>

@@ -19,6 +19,7 @@
   import Result from '../parts/Result.svelte';
   import Time from '../parts/Time.svelte';
   import TripMap from '../parts/TripMap.svelte';
+  import TripState from '../parts/TripState.svelte';
   import TripSteps from '../parts/TripSteps.svelte';
   import { link } from '../../../shared/router';
   import { sentenceOf } from '../sentences/sentence';
@@ -106,10 +107,7 @@
             <dl class="facts">
               <dt>{$t('trip.state')}</dt>
               <dd>
-                <State
-                  state={trip.state}
-                  text={trip.state === 'PARTIAL' && !trip.legs.some((leg) => leg.cdr) ? $t('trip.notCompleted') : undefined}
-                />
+                <TripState {trip} />
                 {#if trip.reason}<span class="bad reason">{why(trip.reason)}</span>{/if}
               </dd>
               <dt>{$t('trip.home')}</dt>
