@@ -5,15 +5,18 @@
   import Shell from '../../shared/ui/Shell.svelte';
   import { keepToken } from './access';
   import { tolerance } from './i18n/translate';
-  import { readAhead, readNames } from './load.svelte';
+  import { Limits } from './limits';
+  import { keys } from './lists';
+  import { load, readAhead, readNames } from './load.svelte';
   import Alarm from './parts/Alarm.svelte';
   import Breaks from './parts/Breaks.svelte';
   import ConnectionState from './parts/ConnectionState.svelte';
   import SearchField from './parts/SearchField.svelte';
   import Verified from './parts/Verified.svelte';
   import { sections } from './sections';
+  import { standingOf } from './standing';
   import View from './View.svelte';
-  import { language, live, locked, nameOf, nodes, route, t, utc, when } from './world';
+  import { api, language, live, locked, nameOf, nodes, route, t, utc, when } from './world';
 
   const network = $derived($live.network);
   const connection = $derived($live.connection);
@@ -24,6 +27,17 @@
   const nav = $derived(sections.map((each) => ({
     href: each.tabs[0].href, label: $t(each.name), icon: each.icon, isCurrent: each === section,
   })));
+
+  // A follower sees no votes, and a restricted audit shows them only to its readers.
+  const seesVotes = $derived(connection.state === 'live' && !network?.follower && !$locked);
+  const consensus = load(
+    () => (seesVotes ? keys.consensus : keys.nothing),
+    async (signal) => (seesVotes ? api.consensus(signal) : null),
+    { follow: true, everyMs: Limits.beatMs, restMs: Limits.networkEveryMs },
+  );
+  const standing = $derived(
+    network && consensus.data && standingOf(consensus.data.members, network.q));
+  const isStopped = $derived(standing?.text === 'standing.stopped');
 
   // Over HTTP/1.1 a browser has six connections per host, so hidden tabs must close their stream.
   const followWhileVisible = () => (document.hidden ? live.stop() : live.start());
@@ -59,7 +73,7 @@
   layout="top"
   {nav}
 >
-  {#snippet tools()}<SearchField inHeader /><ConnectionState />{/snippet}
+  {#snippet tools()}<SearchField inHeader /><ConnectionState {connection} {isStopped} />{/snippet}
 
   <Alarm />
   <Breaks recoveries={network?.recoveries ?? []} />
@@ -75,6 +89,9 @@
         {$t('connection.retry')}
       </button>
     </p>
+  {/if}
+  {#if standing && isStopped && $route.view !== 'consensus'}
+    <p class="note bad" role="status">{$t(standing.text, standing.values)}</p>
   {/if}
   {#if section && section.tabs.length > 1}
     <Navigation

@@ -32,6 +32,7 @@ export const keys = {
   siteMap: 'location map',
   sites: (ids: readonly string[]) => `locations ${ids.join()}`,
   consensus: 'consensus',
+  nothing: 'nothing',
   tariffs: 'tariffs',
   bill: (id: string) => `bill ${id}`,
   dispute: (id: string) => `dispute ${id}`,

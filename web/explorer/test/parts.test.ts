@@ -132,3 +132,25 @@ test('A break names who signed it and who was removed, and a resume raises no wa
   world.language.set('pt-BR');
   expect(await show('Breaks', { recoveries })).toContain('ruptura no bloco 12');
 });
+
+test('Without a quorum, the header says that the network has stopped', async () => {
+  world.language.set('en');
+  const connection = { state: 'live' };
+  expect(await show('ConnectionState', { connection, isStopped: true })).toContain('Stopped');
+  expect(await show('ConnectionState', { connection, isStopped: false })).toContain('Live');
+  const offline = { connection: { state: 'offline' }, isStopped: true };
+  expect(await show('ConnectionState', offline)).toContain('Offline');
+});
+
+test('A list does not call a trip partly completed if it was canceled late', async () => {
+  world.language.set('en');
+  const listed = (leg: object) => show('TripRows', {
+    label: 'Trips',
+    trips: [{
+      id: 'a', home: 'br-aaa', proposedAt: '2026-11-23T10:00:00.000Z', state: 'PARTIAL',
+      legs: [{ evse: 'br-bbb/one', ...leg }, { evse: 'br-bbb/two', state: 'CANCELED' }],
+    }],
+  });
+  expect(await listed({ state: 'UNUSED' })).toContain('Not completed');
+  expect(await listed({ state: 'FULFILLED', cdr: {} })).toContain('Partly completed');
+});

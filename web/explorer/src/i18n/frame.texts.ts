@@ -37,6 +37,7 @@ export const t = texts({
   'access.signOut': ['Sign out', 'Sair'],
   'connection.connecting': ['Connecting…', 'Conectando…'],
   'connection.live': ['Live', 'Ao vivo'],
+  'connection.stopped': ['Stopped', 'Parada'],
   'connection.reconnecting': ['Reconnecting…', 'Reconectando…'],
   'connection.offline': ['Offline', 'Offline'],
   'connection.retry': ['Retry now', 'Tentar agora'],

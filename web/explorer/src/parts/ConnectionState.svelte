@@ -1,7 +1,15 @@
 <script lang="ts">
-  import { live, t } from '../world';
+  import type { Connection } from '../live';
+  import { t } from '../world';
 
-  const { state } = $derived($live.connection);
+  interface Props {
+    connection: Connection;
+    /** Whether the network has no quorum. Its node still responds, but no block can come. */
+    isStopped: boolean;
+  }
+  const { connection, isStopped }: Props = $props();
+
+  const state = $derived(connection.state === 'live' && isStopped ? 'stopped' : connection.state);
 </script>
 
 <span class="connection {state}" role="status"
@@ -34,9 +42,14 @@
     animation: beat 2.4s ease-in-out infinite;
   }
 
-  .offline {
+  .offline,
+  .stopped {
     border-color: var(--bad);
     color: var(--bad);
+  }
+
+  .stopped .dot {
+    background: var(--bad);
   }
 
   .offline .dot {
