@@ -11,7 +11,11 @@ internal static partial class Manual
 
     /// <summary>Files and folders that a page links to, from the top of the repository.</summary>
     public static IEnumerable<(string Path, string Heading)> Links(string page) =>
-        from Match link in Link().Matches(WithoutBlocks(Text(page)))
+        Links(page, WithoutBlocks(Text(page)));
+
+    /// <summary>Files and folders that a part of a page links to.</summary>
+    public static IEnumerable<(string Path, string Heading)> Links(string page, string text) =>
+        from Match link in Link().Matches(text)
         let target = link.Groups[1].Value
         where !target.Contains("://", StringComparison.Ordinal)
         let parts = target.Split('#')
@@ -54,6 +58,11 @@ internal static partial class Manual
         from Match code in Code().Matches(WithoutBlocks(Text(page)))
         select Space().Replace(code.Groups[1].Value, " ");
 
+    /// <summary>Returns the cells of each row of a page's tables, without the headers.</summary>
+    public static IEnumerable<string[]> Rows(string page) =>
+        from Match row in Row().Matches(WithoutBlocks(Text(page)))
+        select row.Groups[1].Value.Split('|', StringSplitOptions.TrimEntries);
+
     private static string Text(string page) =>
         File.ReadAllText(Path.Combine(Repository.Root, page));
 
@@ -77,6 +86,10 @@ internal static partial class Manual
 
     [GeneratedRegex(@"^#+ (.+)$", RegexOptions.Multiline)]
     private static partial Regex Heading();
+
+    // A header is the row above the line of dashes.
+    [GeneratedRegex(@"^\| (.+) \|\r?$(?!\n\|-)", RegexOptions.Multiline)]
+    private static partial Regex Row();
 
     [GeneratedRegex(@"[^\w\- ]")]
     private static partial Regex OddLetter();
