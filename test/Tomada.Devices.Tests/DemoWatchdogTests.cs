@@ -57,7 +57,7 @@ public sealed class DemoWatchdogTests
         DemoWorld world = new(new(true, false, null, 60, false, false, isStrict), display, "");
         world.Record(world.Target("trip-p95", "Reserve", measuredMs: 4_000, limitMs: 3_000));
         world.Record(Criterion.Measurement("node-memory", 150, "MiB", "Memory"));
-        display.Summary(world.Criteria);
+        display.Summary(world.Criteria, world.Checks);
 
         Assert.Equal(!isStrict, world.Passed);
         Assert.Matches($"Reserve +4.00 s +3.00 s +{verdict}\n +Memory +150 MiB\n", $"{text}");

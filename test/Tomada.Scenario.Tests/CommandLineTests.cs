@@ -62,6 +62,7 @@ public sealed class CommandLineTests(OutsideNetwork network)
             (Usage, "--fast", ["demo", "--fast"]),
             (Usage, "C", ["demo", "--kill", "D"]),
             (Usage, "combined", ["demo", "--kill", "C", "--ocpi"]),
+            (Usage, "3 to 10", ["demo", "--companies", "11"]),
             (Usage, "60 to 7,200", ["demo", "--factor", "5"]),
             (Usage, "abc", ["demo", "--factor", "abc"]),
             (Usage, "--data", ["node"]),

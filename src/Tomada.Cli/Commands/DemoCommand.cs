@@ -12,10 +12,12 @@ internal static class DemoCommand
 
         Starts three nodes with simulated charging stations and cars on this machine. A car reserves
         a trip across all three companies and charges at each. The companies settle the bill. The
-        Paxos leader is killed, the other two carry on, and an auditor replays the ledger.
+        Paxos leader is killed, the other two carry on, and an auditor replays the blockchain and
+        catches a forged amount.
 
         The network then stays up until you press Ctrl-C. The printed link opens a live page, where
-        you can watch it, stop a company, and use the driver and staff apps.
+        you can follow the checks, stop or add a company, tamper with a block, and use the driver
+        and staff apps.
 
         On a slow machine the demo takes longer. It fails if a check fails or a process exits. With
         --once, it also fails after 10 minutes without any progress.
@@ -23,6 +25,7 @@ internal static class DemoCommand
         Examples:
           tomada demo
           tomada demo --once --ocpi
+          tomada demo --once --companies 10
           tomada demo --once --kill C --json results.json
         """;
 
@@ -46,8 +49,16 @@ internal static class DemoCommand
             DemoOptions.ClockFactorMin, LedgerLimits.ClockFactorMax, new Option<int>("--factor")
             {
                 Description = "Speed of the ledger clock during the drive, as a multiple of real "
-                    + "time; 60 to 7,200.",
+                    + "time; 60 to 7,200. With --once, the default is 3,600.",
                 DefaultValueFactory = _ => DemoOptions.DefaultClockFactor,
+            });
+        Option<int> companies = Ranges.Between(
+            DemoOptions.Founders, DemoOptions.CompaniesMax, new Option<int>("--companies")
+            {
+                HelpName = "N",
+                Description = "Admit more companies until there are this many; 3 to 10. Then kill "
+                    + "as many as may fail, and reserve, charge and settle without them.",
+                DefaultValueFactory = _ => DemoOptions.Founders,
             });
         Option<bool> keep = Keep();
         Option<bool> ocpp = new("--ocpp")
@@ -63,12 +74,22 @@ internal static class DemoCommand
         {
             Description = "Run the checks of --json, and also fail if a speed target is missed.",
         };
-        Command command = new("demo", Help) { once, kill, json, factor, keep, ocpp, ocpi, strict };
+        Command command = new("demo", Help)
+        {
+            once, companies, kill, json, factor, keep, ocpp, ocpi, strict,
+        };
         command.Validators.Add(given =>
         {
             if (given.GetResult(kill) is not null && given.GetResult(ocpi) is { Implicit: false })
             {
                 given.AddError("--kill cannot be combined with --ocpi. Run the demo twice.");
+            }
+
+            // After a founder is killed, both others need chargers that a simulated car can use.
+            if (given.GetResult(companies) is { Implicit: false }
+                && given.GetResult(ocpi) is { Implicit: false })
+            {
+                given.AddError("--companies cannot be combined with --ocpi. Run the demo twice.");
             }
         });
         // Ctrl-C waits only for an action that has returned its task; processes start after that.
@@ -78,11 +99,14 @@ internal static class DemoCommand
                     parsed.GetValue(once),
                     parsed.GetValue(kill) is not null,
                     parsed.GetValue(json),
-                    parsed.GetValue(factor),
+                    parsed.GetValue(once) && parsed.GetResult(factor) is not { Implicit: false }
+                        ? DemoOptions.OnceClockFactor
+                        : parsed.GetValue(factor),
                     parsed.GetValue(keep),
                     parsed.GetValue(ocpp) || parsed.GetValue(ocpi),
                     parsed.GetValue(strict),
-                    parsed.GetValue(ocpi)),
+                    parsed.GetValue(ocpi),
+                    parsed.GetValue(companies)),
                 stop),
             CancellationToken.None));
         return command;

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Api.Public;
 using Tomada.Demo.Scenario;
 using Tomada.DeviceApi;
@@ -23,13 +24,17 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
     /// </summary>
     private static readonly TimeSpan s_duration = TimeSpan.FromSeconds(45);
 
+    /// <summary>The stop, from 0, that each of a race's five chargers serves.</summary>
+    private static readonly int[] s_raceStops = [0, 0, 1, 2, 2];
+
+    /// <summary>One for each company.</summary>
+    private static readonly string[] s_drivers =
+        ["Hugo", "Iara", "Lia", "Mila", "Nuno", "Olga", "Paulo", "Rita", "Sara", "Tito"];
+
     private readonly Dictionary<DemoCompany, CarClient> _cars = [];
-    private readonly Dictionary<DemoCompany, string> _drivers = new()
-    {
-        [world.A] = "Hugo",
-        [world.B] = "Iara",
-        [world.C] = "Lia",
-    };
+
+    /// <summary>A charger still reports AVAILABLE while its reservation is far ahead.</summary>
+    private readonly Dictionary<EvseId, Timestamp> _reservedUntil = [];
 
     /// <summary>When each location was last used, so that the next scene takes another.</summary>
     private readonly Dictionary<LocationId, Timestamp> _used = [];
@@ -40,46 +45,42 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
             async leg =>
             {
                 DemoCompany home = GuestsOf(leg.Evse)[0];
-                if (ReservedOf(await ReserveAsync(home, leg, stop)) is not { } reserved)
+                if (ReservedLegsOf(await ReserveAsync(home, [leg], stop)) is not [var reserved])
                 {
                     return null;
                 }
 
                 ChargeLater(reserved);
-                return Describe("stopped", home, leg.Evse, ("company", absent.Name));
+                return Describe(
+                    "stopped", home, leg.Evse, ("company", absent.Name), ("n", world.Up.Count));
             },
             stop);
 
-    public Task<ActionResult> RaceAsync(CancellationToken stop) => AtFreeChargerAsync(
-        async leg =>
+    /// <summary>Two drivers ask for trips of three stops at once, and share only the middle one.
+    /// </summary>
+    public async Task<ActionResult> RaceAsync(CancellationToken stop)
+    {
+        for (int attempt = 0; attempt < DemoWorld.AttemptsMax; attempt++)
         {
-            DemoCompany[] rivals = GuestsOf(leg.Evse)[..2];
-            foreach (DemoCompany home in rivals)
+            if (ChooseRace(await FreeChargersAsync(stop)) is not { } routes)
             {
-                await CarOfAsync(home, stop);
+                break;
             }
 
-            Reply[] replies =
-                await Task.WhenAll(rivals.Select(home => ReserveAsync(home, leg, stop)));
-            int winner = Array.FindIndex(replies, each => each.Ok);
-            if (winner < 0)
+            if (await RaceAsync(routes, stop) is { } result)
             {
-                return null;
+                return result;
             }
+        }
 
-            ChargeLater(ReservedOf(replies[winner])!);
-            int loser = 1 - winner;
-            return replies[loser].Code == ReplyCode.Occupied
-                ? Describe("race", rivals[winner], leg.Evse, ("loser", _drivers[rivals[loser]]))
-                : null;
-        },
-        stop);
+        return ActionResult.Of("noCharger");
+    }
 
     public Task<ActionResult> BreakAsync(CancellationToken stop) => AtFreeChargerAsync(
         async leg =>
         {
             DemoCompany home = GuestsOf(leg.Evse)[0];
-            if (ReservedOf(await ReserveAsync(home, leg, stop)) is not { } reserved)
+            if (ReservedLegsOf(await ReserveAsync(home, [leg], stop)) is not [var reserved])
             {
                 return null;
             }
@@ -102,30 +103,108 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
         },
         stop);
 
-    private static ReservedLegBody? ReservedOf(Reply reply) =>
-        reply.Ok && reply.TryRead(out ReserveReply? reserved, out _) ? reserved.Legs?[0] : null;
+    private static ImmutableArray<ReservedLegBody> ReservedLegsOf(Reply reply) =>
+        reply.Ok && reply.TryRead(out ReserveReply? reserved, out _) ? reserved.Legs ?? [] : [];
 
-    /// <summary>Plays a scene at one charger after another, until it returns a result.</summary>
+    /// <summary>Picks five chargers, with each stop at another company if they are up.</summary>
+    private EvseId[][]? ChooseRace(List<EvseId> free)
+    {
+        CompanyId[] operators = [.. free.Select(each => each.Company).Distinct().Order()];
+        EvseId[] chosen = new EvseId[s_raceStops.Length];
+        if (free.Count < chosen.Length)
+        {
+            return null;
+        }
+
+        foreach ((int at, int number) in s_raceStops.Index())
+        {
+            CompanyId wanted = operators[number % operators.Length];
+            chosen[at] = free.FirstOrDefault(each => each.Company == wanted, free[0]);
+            free.Remove(chosen[at]);
+            _used[world.Data.SiteOf(chosen[at]).Id] = world.Clock.Ledger.Now;
+        }
+
+        return [[chosen[0], chosen[2], chosen[3]], [chosen[1], chosen[2], chosen[4]]];
+    }
+
+    private async Task<ActionResult?> RaceAsync(EvseId[][] routes, CancellationToken stop)
+    {
+        DemoCompany[] rivals = GuestsOf(routes[0][1])[..2];
+        foreach (DemoCompany home in rivals)
+        {
+            await CarOfAsync(home, stop);
+        }
+
+        TimeWindow first = NextWindow();
+        Reply[] replies = await Task.WhenAll(
+            rivals.Select((home, i) => ReserveAsync(home, LegsOf(routes[i], first), stop)));
+        foreach (ReservedLegBody leg in replies.SelectMany(each => ReservedLegsOf(each)))
+        {
+            ChargeLater(leg);
+        }
+
+        int winner = Array.FindIndex(replies, each => each.Ok);
+        int loser = 1 - winner;
+        EvseId shared = routes[0][1];
+        if (winner < 0 || RejectedFor(replies[loser], shared) is not { } rejected)
+        {
+            return null;
+        }
+
+        TripId confirmed = ReservedLegsOf(replies[winner])[0].Leg.Trip;
+        RaceTrip[] trips =
+        [
+            TripOf(winner, EvidenceLink.Trip($"{confirmed}")),
+            TripOf(loser, EvidenceLink.Transaction($"{rejected}")),
+        ];
+        return Describe("race", rivals[winner], shared, ("loser", trips[1].Driver)) with
+        {
+            Race = trips,
+        };
+
+        RaceTrip TripOf(int rival, EvidenceLink evidence) => new(
+            DriverOf(rivals[rival]),
+            evidence,
+            [.. routes[rival].Select(evse => new RaceStop(
+                world.Data.TownOf(evse), evse.Company.Value, StateOf(rival, evse)))]);
+
+        string StateOf(int rival, EvseId evse) => (rival == winner, evse == shared) switch
+        {
+            (true, _) => "reserved",
+            (false, true) => "taken",
+            (false, false) => "released",
+        };
+    }
+
+    /// <summary>Returns the trip if the ledger has rejected it because this EVSE was taken.
+    /// </summary>
+    private static TripId? RejectedFor(Reply reply, EvseId evse) =>
+        reply.Code == ReplyCode.Occupied
+        && reply.Why?.Contains($"{evse}", StringComparison.Ordinal) == true
+        && reply.TryRead(out ReserveReply? rejected, out _)
+            ? rejected.Trip
+            : null;
+
+    private static LegBody[] LegsOf(EvseId[] route, TimeWindow first)
+    {
+        TimeSpan length = first.Until.Since(first.From);
+        return
+        [
+            .. route.Select((evse, i) => new LegBody(
+                evse,
+                new TimeWindow(first.From.Plus(length * i), first.Until.Plus(length * i)),
+                EnergyWh)),
+        ];
+    }
+
+    /// <summary>Plays a scene at one location after another, until it returns a result.</summary>
     private async Task<ActionResult> AtFreeChargerAsync(
         Func<LegBody, Task<ActionResult?>> scene, CancellationToken stop)
     {
-        HashSet<EvseId> free = [];
-        foreach (DemoCompany cpo in world.Up)
+        foreach (EvseId evse in (await FreeChargersAsync(stop))
+            .DistinctBy(each => world.Data.SiteOf(each).Id).Take(DemoWorld.AttemptsMax))
         {
-            free.UnionWith((await cpo.Public.StatusesAsync(cpo.Id, stop)).Items
-                .Where(each => each.Status == "AVAILABLE").Select(each => each.Id));
-        }
-
-        // A location with a second free charger comes first, because a reservation can move there.
-        IEnumerable<(LocationId, EvseId)> chargers =
-            from site in world.Data.Sites.Sites
-            let usable = site.Evses.Where(each => free.Contains(each.Id) && IsLocal(each)).ToArray()
-            where usable.Length > 0
-            orderby _used.GetValueOrDefault(site.Id), usable.Length descending
-            select (site.Id, usable[0].Id);
-        foreach ((LocationId site, EvseId evse) in chargers.Take(DemoWorld.AttemptsMax).ToArray())
-        {
-            _used[site] = world.Clock.Ledger.Now;
+            _used[world.Data.SiteOf(evse).Id] = world.Clock.Ledger.Now;
             if (await scene(new LegBody(evse, NextWindow(), EnergyWh)) is { } result)
             {
                 return result;
@@ -133,6 +212,29 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
         }
 
         return ActionResult.Of("noCharger");
+    }
+
+    /// <summary>Lists the chargers that a scene can use, the least recently used first.</summary>
+    private async Task<List<EvseId>> FreeChargersAsync(CancellationToken stop)
+    {
+        HashSet<EvseId> free = [];
+        foreach (DemoCompany cpo in world.StationOperators.Where(each => each.IsUp))
+        {
+            free.UnionWith((await cpo.Public.StatusesAsync(cpo.Id, stop)).Items
+                .Where(each => each.Status == "AVAILABLE").Select(each => each.Id));
+        }
+
+        free.RemoveWhere(each => _reservedUntil.GetValueOrDefault(each) > world.Clock.Ledger.Now);
+
+        // A location with a second free charger comes first, because a reservation can move there.
+        return
+        [
+            .. from site in world.Data.Sites.Sites
+               let usable = site.Evses.Where(each => free.Contains(each.Id) && IsLocal(each))
+               orderby _used.GetValueOrDefault(site.Id), usable.Count() descending
+               from evse in usable
+               select evse.Id,
+        ];
     }
 
     private bool IsLocal(PlannerEvse evse) => world.Stations.Find(evse.Id) is not null
@@ -154,11 +256,14 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
     private DemoCompany[] GuestsOf(EvseId evse) =>
         [.. world.Companies.OrderBy(each => (!each.IsUp, each.Id == evse.Company))];
 
+    private string DriverOf(DemoCompany home) =>
+        s_drivers[world.Companies.TakeWhile(each => each != home).Count()];
+
     private async Task<CarClient> CarOfAsync(DemoCompany home, CancellationToken stop)
     {
         if (!_cars.TryGetValue(home, out CarClient? car))
         {
-            car = await traffic.ConnectAsync(home, _drivers[home], new Progress<CarEvent>(), stop);
+            car = await traffic.ConnectAsync(home, DriverOf(home), new Progress<CarEvent>(), stop);
             _cars[home] = car;
         }
 
@@ -166,16 +271,24 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
         return car;
     }
 
-    private async Task<Reply> ReserveAsync(DemoCompany home, LegBody leg, CancellationToken stop) =>
-        await (await CarOfAsync(home, stop)).ReserveAsync(new ReserveRequest([leg]), stop);
+    private async Task<Reply> ReserveAsync(
+        DemoCompany home, LegBody[] legs, CancellationToken stop) =>
+        await (await CarOfAsync(home, stop)).ReserveAsync(new ReserveRequest([.. legs]), stop);
 
-    private void ChargeLater(ReservedLegBody leg) => tasks.Start(async stop =>
+    private void ChargeLater(ReservedLegBody leg)
     {
-        // The station may receive the reservation a moment after the driver does.
-        await Task.Delay(s_ahead / 2, stop);
-        await world.Stations.Find(leg.Evse)!.Clock.WaitUntilAsync(leg.Window.From, stop);
-        await traffic.PlugInAsync(new Presented(leg.Evse, leg.PlugCode), leg.EnergyWh, stop);
-    });
+        _reservedUntil[leg.Evse] = leg.Window.Until;
+        tasks.Start(async stop =>
+        {
+            // The station may receive the reservation a moment after the driver does.
+            await Task.Delay(s_ahead / 2, stop);
+            await world.Stations.Find(leg.Evse)!.Clock.WaitUntilAsync(leg.Window.From, stop);
+            await traffic.PlugInAsync(
+                new Presented(leg.Evse, leg.PlugCode),
+                PlannedCharge.Unplanned(world.Data.Car, leg.EnergyWh),
+                stop);
+        });
+    }
 
     private async Task FailForAWhileAsync(EvseId evse, CancellationToken stop)
     {
@@ -189,7 +302,7 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
         string code, DemoCompany home, EvseId evse, params (string, object)[] more) =>
         ActionResult.Of(code,
         [
-            ("driver", _drivers[home]), ("town", world.Data.TownOf(evse)),
+            ("driver", DriverOf(home)), ("town", world.Data.TownOf(evse)),
             ("operator", world.Company(evse.Company).Name), .. more,
         ]);
 }

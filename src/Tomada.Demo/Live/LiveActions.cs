@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Audit;
 using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -33,6 +34,8 @@ internal sealed class LiveActions(
         ["race"] => stop => DecideAsync(scenes.RaceAsync, stop),
         ["break"] => stop => DecideAsync(scenes.BreakAsync, stop),
         ["close"] => stop => DecideAsync(ClosePeriodAsync, stop),
+        ["tamper"] => TamperAsync,
+        ["add"] => stop => DecideAsync(AddCompanyAsync, stop),
         [Skip] => SkipAsync,
         _ => null,
     };
@@ -87,18 +90,19 @@ internal sealed class LiveActions(
         Func<CancellationToken, Task<ActionResult>> action, CancellationToken stop)
     {
         await SlowDownAsync(stop);
-        return world.Up.Count < DemoWorld.Quorum ? ActionResult.Of("noQuorum") : await action(stop);
+        return world.Up.Count < world.Quorum ? ActionResult.Of("noQuorum") : await action(stop);
     }
 
     private Task<bool> SlowDownAsync(CancellationToken stop) => WaitAsync(
-        () => world.Clock.Ledger.Factor <= usualFactor || world.Up.Count < DemoWorld.Quorum, stop);
+        () => world.Clock.Ledger.Factor <= usualFactor || world.Up.Count < world.Quorum, stop);
 
     private Task<bool> WaitAsync(Func<bool> condition, CancellationToken stop) => world.UntilAsync(
         "the ledger clock", () => Task.FromResult(condition()), isMet => isMet, stop);
 
     private async Task<ActionResult> StopAsync(DemoCompany company, CancellationToken stop)
     {
-        if (world.Up.All(each => each == company))
+        // The page's security policy lets it read only from the founders.
+        if (!world.Founders.Any(each => each.IsUp && each != company))
         {
             return ActionResult.Of("lastNode");
         }
@@ -121,9 +125,45 @@ internal sealed class LiveActions(
             "started", ("company", company.Name), ("height", statuses[0].Height));
     }
 
+    private async Task<ActionResult> AddCompanyAsync(CancellationToken stop)
+    {
+        if (world.Companies.Count >= DemoOptions.CompaniesMax)
+        {
+            return ActionResult.Of("full");
+        }
+
+        // The ledger postpones a change of members that one more failure would turn into an outage.
+        if (world.Up.Count < world.Companies.Count)
+        {
+            return ActionResult.Of("needsAll");
+        }
+
+        (DemoCompany company, long height) = await new DemoJoin(world).AddAsync(stop);
+        return ActionResult.Of("added", ("company", company.Name), ("height", height));
+    }
+
+    private async Task<ActionResult> TamperAsync(CancellationToken stop)
+    {
+        (MirrorFolder mirror, AuditReport copied) =
+            await DemoAudit.CopyLogAsync(world, world.Up[0], stop);
+        if (copied.Findings is [var finding, ..])
+        {
+            throw DemoWorld.Failure($"The log could not be copied: {finding}.");
+        }
+
+        if (Tampering.Run(mirror) is not { } changed)
+        {
+            return ActionResult.Of("noCdr");
+        }
+
+        return changed.RejectedHeight == changed.Height
+            ? ActionResult.Of("tampered") with { Forgery = ForgeryView.Of(changed) }
+            : throw DemoWorld.Failure($"The audit did not reject block {changed.Height}.");
+    }
+
     private async Task<ActionResult> SkipAsync(CancellationToken stop)
     {
-        if (world.Up.Count < DemoWorld.Quorum)
+        if (world.Up.Count < world.Quorum)
         {
             return ActionResult.Of("noQuorum");
         }

@@ -56,7 +56,7 @@ internal sealed class LiveDemo : IAsyncDisposable
     {
         LiveRoutes routes = new(_world, _actions, _visitor, ReadAsync);
         _server = PageServer.Build(
-            LiveRoutes.Page, _world.Companies.Select(each => each.Public.Address));
+            LiveRoutes.Page, _world.Founders.Select(each => each.Public.Address));
         routes.Map(_server);
         await _server.StartAsync(stop);
         return Link = new Uri(new Uri(_server.Urls.First()), routes.PathAndKey);
@@ -125,7 +125,7 @@ internal sealed class LiveDemo : IAsyncDisposable
 
     private bool MayDepart(PaceFacts facts, Pace pace)
     {
-        if (!facts.IsWatched || _world.Up.Count < DemoWorld.Quorum)
+        if (!facts.IsWatched || _world.Up.Count < _world.Quorum)
         {
             return false;
         }
@@ -148,11 +148,12 @@ internal sealed class LiveDemo : IAsyncDisposable
         (CompanyView[] companies, TownView[] towns, MoneyView? money) =
             await _reader.ReadAsync(stop);
         Timestamp now = _world.Clock.Ledger.Now;
-        IEnumerable<CarTrack> tracks = _world.IsLasting ? _traffic.Tracks : [_world.Alice];
+        IEnumerable<CarTrack> tracks = _traffic.Tracks.Prepend(_world.Alice);
         return new LiveState(
             $"{_mode}", now.UnixMs, _world.Clock.Ledger.Factor, busy, companies, towns,
             [.. tracks.Select(each => each.ViewAt(now)).OfType<CarView>()],
             _visitor.NextStop is { } next ? _reader.FindTown(next.Evse) : null,
-            money, results);
+            money, results, [.. _world.Checks.Select(CheckView.Of)],
+            DecisionView.Of(_world.Decisions), QuorumView.Of(companies.Length));
     }
 }

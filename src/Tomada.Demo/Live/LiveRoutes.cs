@@ -29,7 +29,7 @@ internal sealed class LiveRoutes(
         application.MapGet(
             "/v1/{**path}",
             context => ToNodeAsync(context, context.Request.GetEncodedPathAndQuery()));
-        application.MapGet("/", context => ToNodeAsync(context, "/"));
+        application.MapGet("/", context => ToNodeAsync(context, $"/{LanguageOf(context)}"));
         application.MapGet($"{Page}/state", WithKey(SendStateAsync));
         application.MapGet($"{Page}/driver", WithKey(OpenDriverAppAsync));
         application.MapGet($"{Page}/staff/{{name}}", WithKey(OpenStaffAppAsync));
@@ -37,6 +37,16 @@ internal sealed class LiveRoutes(
     }
 
     private static string NameOf(HttpContext context) => $"{context.Request.RouteValues["name"]}";
+
+    /// <summary>Passes the page's language on to an app, whose origin has its own settings.
+    /// </summary>
+    private static QueryString LanguageOf(HttpContext context) =>
+        context.Request.Query["lang"] is [{ } language]
+            ? QueryString.Create("lang", language)
+            : QueryString.Empty;
+
+    private static void OpenApp(HttpContext context, Uri link) => context.Response.Redirect(
+        new UriBuilder(link) { Query = LanguageOf(context).Value }.Uri.AbsoluteUri);
 
     private static Task RespondAsync(HttpContext context, int status, string text = "")
     {
@@ -84,7 +94,7 @@ internal sealed class LiveRoutes(
         .WriteAsJsonAsync(await read(context.RequestAborted), LiveJson.Default.LiveState);
 
     private async Task OpenDriverAppAsync(HttpContext context) =>
-        context.Response.Redirect((await visitor.OpenAppAsync(context.RequestAborted)).AbsoluteUri);
+        OpenApp(context, await visitor.OpenAppAsync(context.RequestAborted));
 
     private async Task OpenStaffAppAsync(HttpContext context)
     {
@@ -95,7 +105,7 @@ internal sealed class LiveRoutes(
         }
 
         LinkAnswer link = await own.Control.LinkAsync([], context.RequestAborted);
-        context.Response.Redirect(link.Address);
+        OpenApp(context, new Uri(link.Address));
     }
 
     private Task ActAsync(HttpContext context)

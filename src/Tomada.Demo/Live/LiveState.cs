@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Tomada.Consensus;
 using Tomada.Demo.Scenario;
 
 namespace Tomada.Demo.Live;
@@ -10,15 +11,41 @@ namespace Tomada.Demo.Live;
 /// <param name="NowMs">The ledger time.</param>
 /// <param name="Factor">The clock's speed.</param>
 /// <param name="Busy">The action that is running, if any.</param>
-/// <param name="Companies">The three companies.</param>
+/// <param name="Companies">The members.</param>
 /// <param name="Towns">The towns that have chargers.</param>
 /// <param name="Cars">The cars that have a trip.</param>
 /// <param name="VisitorTown">The town of the visitor's next reserved stop, if any.</param>
 /// <param name="Money">Null if no node responds.</param>
 /// <param name="Results">The results of the last actions, newest first.</param>
+/// <param name="Checks">The checks that have run, oldest first.</param>
+/// <param name="Decisions">Null before the first transaction.</param>
+/// <param name="Quorum">What the number of members implies.</param>
 internal sealed record LiveState(
     string Mode, long NowMs, int Factor, string? Busy, CompanyView[] Companies, TownView[] Towns,
-    CarView[] Cars, string? VisitorTown, MoneyView? Money, ActionResult[] Results);
+    CarView[] Cars, string? VisitorTown, MoneyView? Money, ActionResult[] Results,
+    CheckView[] Checks, DecisionView? Decisions, QuorumView Quorum);
+
+/// <summary>A check. The page has a text for its ID, in which {n} is the measured value.</summary>
+internal sealed record CheckView(string Id, bool Passed, double Measured, EvidenceLink Evidence)
+{
+    public static CheckView Of(DemoCheck check) => new(
+        check.Criterion.Id, !check.Criterion.FailsRun, check.Criterion.Measured, check.Evidence);
+}
+
+/// <summary>The times from submitting a transaction to its result, during the checks.</summary>
+internal sealed record DecisionView(int Count, double MedianMs, double P95Ms)
+{
+    public static DecisionView? Of(Latencies times) =>
+        times.Count == 0 ? null : new(times.Count, times.Percentile(50), times.Percentile(95));
+}
+
+/// <summary>How many members decide a block, and how many may fail or be Byzantine.</summary>
+internal sealed record QuorumView(int Members, int Votes, int MayFail, int MayLie, bool IsFull)
+{
+    public static QuorumView Of(int members) => new(
+        members, Quorum.Votes(members), Quorum.CrashesSurvived(members), Quorum.Faults(members),
+        members >= DemoOptions.CompaniesMax);
+}
 
 /// <summary>A company, whose node is "up", "starting" or "down".</summary>
 internal sealed record CompanyView(
@@ -39,8 +66,29 @@ internal sealed record ActionResult(string Code, Dictionary<string, string> Valu
 {
     public long Id { get; init; }
 
+    /// <summary>The two trips of a race, the winner's first.</summary>
+    public RaceTrip[]? Race { get; init; }
+
+    public ForgeryView? Forgery { get; init; }
+
     public static ActionResult Of(string code, params (string Name, object Value)[] values) =>
         new(code, values.ToDictionary(each => each.Name, each => $"{each.Value}"));
+}
+
+internal sealed record RaceTrip(string Driver, EvidenceLink Evidence, RaceStop[] Stops);
+
+/// <summary>A stop, which is "reserved", "taken" by the other driver, or "released".</summary>
+internal sealed record RaceStop(string Town, string Company, string State);
+
+/// <summary>A changed amount, the block that the audit rejects, and its classes of findings.
+/// </summary>
+internal sealed record ForgeryView(
+    long Height, long Original, long Forged, string Currency, string[] Reasons)
+{
+    public static ForgeryView Of(Tampering changed) => new(
+        changed.Height, changed.Original.Amount, changed.Forged.Amount,
+        changed.Original.Currency.Code,
+        [.. changed.Findings.Select(each => $"{each.Class}").Distinct()]);
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]

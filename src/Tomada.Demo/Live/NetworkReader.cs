@@ -61,7 +61,7 @@ internal sealed class NetworkReader(DemoWorld world)
             { IsRunning: true } => "starting",
             _ => "down",
         };
-        bool leads = company.IsUp && company.Id == leader && world.Up.Count >= DemoWorld.Quorum;
+        bool leads = company.IsUp && company.Id == leader && world.Up.Count >= world.Quorum;
         return new CompanyView(
             company.Id.Value, company.Name, node, leads, block?.Height,
             block?.StateRoot.ToString());

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Tomada.Demo.Scenario;
 using Tomada.DeviceApi;
 using Tomada.Devices;
-using Tomada.Routing;
 
 namespace Tomada.Demo.Live;
 
@@ -10,11 +9,6 @@ namespace Tomada.Demo.Live;
 /// </summary>
 internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
 {
-    private const int PluggedSocPermille = 150;
-
-    /// <summary>Large enough for any reservation, whichever model the visitor has chosen.</summary>
-    private const int PluggedBatteryWh = 150_000;
-
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_requestMax = TimeSpan.FromMinutes(1);
 
@@ -40,7 +34,7 @@ internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
     {
         foreach ((int index, Tour tour) in s_tours.Index())
         {
-            DemoCompany home = world.Companies[index % world.Companies.Count];
+            DemoCompany home = world.Founders[index % world.Founders.Count];
             CarTrack track = new(tour.Driver, home.Id, world.Data);
             _tracks.Enqueue(track);
             tasks.Start(stop => ShuttleAsync(home, tour, track, stop));
@@ -66,13 +60,12 @@ internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
     }
 
     /// <summary>Charges a car that is not on the map, unless the station rejects it.</summary>
-    public Task PlugInAsync(Presented presented, long energyWh, CancellationToken stop)
+    public Task PlugInAsync(Presented presented, PlannedCharge charge, CancellationToken stop)
     {
         LedgerClock clock = world.Stations.Find(presented.Evse)?.Clock ?? world.Clock.Ledger;
-        VehicleModel vehicle = world.Data.Car with { BatteryWh = PluggedBatteryWh };
         return LiveTasks.TryAsync(
-            ending => new TypedPlug(world.Cables, clock, new Progress<CarEvent>())
-                .ChargeAsync(presented, vehicle, PluggedSocPermille, energyWh, ending),
+            ending => new TypedPlug(world.Cables, clock, new Progress<CarEvent>()).ChargeAsync(
+                presented, charge.Vehicle, charge.ArrivalSocPermille, charge.EnergyWh, ending),
             Timeout.InfiniteTimeSpan,
             stop);
     }
@@ -134,7 +127,7 @@ internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
     {
         // The simulated cables do not reach the EVSEs of an OCPI backend.
         IEnumerable<DemoCompany> avoided =
-            world.Companies.Except(world.StationOperators.Where(each => each.IsUp));
+            world.Founders.Except(world.StationOperators.Where(each => each.IsUp));
         PlanRequest request = new(
             from, to, car.SocPermille, CarClient.DescribeVehicle(world.Data.Car),
             Departure: car.Clock.Now.Plus(s_pause * car.Clock.Factor),

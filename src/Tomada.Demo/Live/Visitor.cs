@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json.Nodes;
 using Tomada.Api.Public;
 using Tomada.Demo.Scenario;
 using Tomada.Devices;
@@ -15,8 +16,8 @@ internal sealed class Visitor(DemoWorld world, LiveTasks tasks, Traffic traffic)
 {
     private const string Car = "ana";
 
-    /// <summary>Without a reservation, the session's own limit or the visitor ends it.</summary>
-    private const long AdHocWh = 120_000;
+    /// <summary>Without a reservation, she charges to about 80%.</summary>
+    private const long AdHocWh = 29_000;
 
     /// <summary>How many of her newest trips are followed.</summary>
     private const int TripsMax = 8;
@@ -24,7 +25,10 @@ internal sealed class Visitor(DemoWorld world, LiveTasks tasks, Traffic traffic)
     /// <summary>The wall time for which the clock stays slow after she opens the app.</summary>
     private static readonly TimeSpan s_planning = TimeSpan.FromMinutes(2);
 
+    private static readonly TimeSpan s_readMax = TimeSpan.FromSeconds(10);
+
     private readonly HashSet<string> _endedTrips = [];
+    private ReservedStop? _next;
     private long _planningSince;
     private int _charging;
 
@@ -36,7 +40,7 @@ internal sealed class Visitor(DemoWorld world, LiveTasks tasks, Traffic traffic)
     public bool IsCharging => _charging > 0;
 
     /// <summary>The earliest reserved stop that she can still use.</summary>
-    public LegAnswer? NextStop { get; private set; }
+    public LegAnswer? NextStop => _next?.Leg;
 
     /// <summary>The ledger time until that stop; negative during it.</summary>
     public TimeSpan? UntilStop => NextStop?.Window.From.Since(world.Clock.Ledger.Now);
@@ -65,30 +69,31 @@ internal sealed class Visitor(DemoWorld world, LiveTasks tasks, Traffic traffic)
         }
 
         // While her company is down, the clock must still slow down at the stop that is known.
-        IEnumerable<LegAnswer?> legs = world.A.IsUp ? await ReadLegsAsync(stop) : [NextStop];
-        NextStop = legs.OfType<LegAnswer>().Where(IsUsable).MinBy(leg => leg.Window.From);
+        IEnumerable<ReservedStop?> stops = world.A.IsUp ? await ReadStopsAsync(stop) : [_next];
+        _next = stops.OfType<ReservedStop>().Where(each => IsUsable(each.Leg))
+            .MinBy(each => each.Leg.Window.From);
         if (NextStop is not null)
         {
             _planningSince = 0;
         }
     }
 
-    private async Task<List<LegAnswer?>> ReadLegsAsync(CancellationToken stop)
+    private async Task<List<ReservedStop?>> ReadStopsAsync(CancellationToken stop)
     {
         string[] trips = [.. (await world.A.Control.TripsOfAsync(Car, stop)).Take(TripsMax)];
         _endedTrips.IntersectWith(trips);
-        List<LegAnswer?> legs = [];
+        List<ReservedStop?> stops = [];
         foreach (string id in trips.Where(each => !_endedTrips.Contains(each)))
         {
             TripAnswer? trip = await world.A.Public.FindTripAsync(new(Digest.Parse(id)), stop);
-            legs.AddRange(trip?.Legs ?? []);
+            stops.AddRange(trip?.Legs.Select(leg => new ReservedStop(trip.Id, leg)) ?? []);
             if (trip?.Legs.All(leg => leg.Window.Until <= world.Clock.Ledger.Now) == true)
             {
                 _endedTrips.Add(id);
             }
         }
 
-        return legs;
+        return stops;
     }
 
     private bool IsUsable(LegAnswer leg) =>
@@ -96,15 +101,37 @@ internal sealed class Visitor(DemoWorld world, LiveTasks tasks, Traffic traffic)
 
     private async Task ChargeAsync(EvseId evse, CancellationToken stop)
     {
-        long energyWh = NextStop is { } next && next.Evse == evse ? next.EnergyWh : AdHocWh;
+        ReservedStop? reserved = _next is { } next && next.Leg.Evse == evse ? next : null;
         Interlocked.Increment(ref _charging);
         try
         {
-            await traffic.PlugInAsync(new Presented(evse), energyWh, stop);
+            await traffic.PlugInAsync(new Presented(evse), await PlanAsync(reserved, stop), stop);
         }
         finally
         {
             Interlocked.Decrement(ref _charging);
         }
     }
+
+    /// <summary>Finds her own car and energy, so that she pays what the app has quoted.</summary>
+    private async Task<PlannedCharge> PlanAsync(ReservedStop? reserved, CancellationToken stop)
+    {
+        PlannedCharge? planned = null;
+        if (reserved is not null)
+        {
+            await LiveTasks.TryAsync(
+                async limited => planned =
+                    (await world.A.Control.TimelineAsync(reserved.Trip, limited)).Events
+                    .Select(each => (each.Body as JsonObject)?["itinerary"])
+                    .Select(itinerary => PlannedCharge.Read(itinerary, reserved.Leg.Number))
+                    .FirstOrDefault(each => each is not null),
+                s_readMax,
+                stop);
+        }
+
+        return planned
+            ?? PlannedCharge.Unplanned(world.Data.Car, reserved?.Leg.EnergyWh ?? AdHocWh);
+    }
+
+    private sealed record ReservedStop(TripId Trip, LegAnswer Leg);
 }

@@ -121,7 +121,12 @@ public sealed class Latencies
     /// </summary>
     public double Percentile(int hundredths)
     {
-        List<double> sorted = [.. _ms.Order()];
+        List<double> sorted;
+        lock (_ms)
+        {
+            sorted = [.. _ms.Order()];
+        }
+
         return sorted.Count == 0
             ? 0
             : sorted[Math.Min(sorted.Count - 1, sorted.Count * hundredths / 100)];

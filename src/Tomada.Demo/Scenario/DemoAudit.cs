@@ -5,7 +5,8 @@ using Ed25519 = Tomada.Audit.Ed25519;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>Checks that all three companies have the same, complete ledger.</summary>
+/// <summary>Checks that all companies have the same, complete ledger, and that a forgery fails.
+/// </summary>
 internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
 {
     /// <summary>
@@ -23,12 +24,15 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
             () => world.StatusesAsync(stop),
             all => all.Select(each => each.Height).Distinct().Count() == 1,
             stop);
-        world.Prove(Criterion.Exactly(
-            "state-roots-equal",
-            statuses.Select(each => each.StateRoot).Distinct().Count(),
-            1,
-            "state root",
-            $"All three companies have the same state at block {statuses[0].Height}."));
+        world.Prove(
+            Criterion.Exactly(
+                "state-roots-equal",
+                statuses.Select(each => each.StateRoot).Distinct().Count(),
+                1,
+                "state root",
+                $"All {statuses.Length} companies have the same state at block "
+                + $"{statuses[0].Height}."),
+            EvidenceLink.Block(statuses[0].Height));
         await CompleteAsync(stop);
         await world.Watchdog.WaitAsync("the audit", VerifyAsync(stop));
         world.Record(world.Target(
@@ -43,6 +47,19 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
             "Memory of the largest node"));
     }
 
+    /// <summary>Creates or updates the auditor's copy of a company's log.</summary>
+    public static async Task<(MirrorFolder Mirror, AuditReport Report)> CopyLogAsync(
+        DemoWorld world, DemoCompany company, CancellationToken stop)
+    {
+        MirrorFolder mirror = new(Path.Combine(world.Folder, "mirrors", company.Id.ToString()));
+        Directory.CreateDirectory(mirror.Path);
+        using HttpClient http =
+            new(new SocketErrorHandler()) { BaseAddress = company.Public.Address };
+        HttpLog log = new(http, TimeProvider.System);
+        MirrorUpdate update = new(mirror, log.FetchAsync, Ed25519.Verify);
+        return (mirror, await update.RunAsync(null, stop));
+    }
+
     /// <summary>
     /// Acts as an outside auditor: copies each company's log, replays one offline, and compares
     /// the copies.
@@ -53,14 +70,8 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
         List<AuditReport> reports = [];
         foreach (DemoCompany company in world.Companies)
         {
-            MirrorFolder mirror =
-                new(Path.Combine(world.Folder, "mirrors", company.Id.ToString()));
-            Directory.CreateDirectory(mirror.Path);
-            using HttpClient http =
-                new(new SocketErrorHandler()) { BaseAddress = company.Public.Address };
-            HttpLog log = new(http, TimeProvider.System);
-            reports.Add(await new MirrorUpdate(mirror, log.FetchAsync, Ed25519.Verify)
-                .RunAsync(null, stop));
+            (MirrorFolder mirror, AuditReport copied) = await CopyLogAsync(world, company, stop);
+            reports.Add(copied);
             mirrors.Add(mirror);
         }
 
@@ -68,13 +79,32 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
         reports.Add(replay);
         reports.Add(SplitView.Compare(mirrors).Report);
         double entries = replay.Counts.Single(each => each.Id == "entries").Measured;
-        world.Prove(Criterion.Exactly(
-            "audit-verified",
-            reports.Sum(each => each.Findings.Length),
-            0,
-            "finding",
-            $"An outside auditor copies all three logs, compares them, and replays {entries} "
-            + "entries offline."));
+        world.Prove(
+            Criterion.Exactly(
+                "audit-verified",
+                reports.Sum(each => each.Findings.Length),
+                0,
+                "finding",
+                $"An outside auditor copies all {mirrors.Count} logs, compares them, and replays "
+                + $"{entries} entries offline."),
+            EvidenceLink.Ledger);
+        ProveTampering(mirrors[0]);
+    }
+
+    private void ProveTampering(MirrorFolder mirror)
+    {
+        Tampering changed = Tampering.Run(mirror)
+            ?? throw DemoWorld.Failure("The auditor's copy of the log has no CDR.");
+        world.Prove(
+            Criterion.Exactly(
+                "tampering-detected",
+                changed.RejectedHeight == changed.Height ? 1 : 0,
+                1,
+                "block",
+                $"Someone changes a CDR in that copy from {changed.Original} to {changed.Forged}. "
+                + $"The audit rejects block {changed.Height}, whose entries no longer match the "
+                + "hash that the companies signed."),
+            EvidenceLink.Block(changed.Height));
     }
 
     /// <summary>
@@ -98,12 +128,14 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
                 + (ids.Contains(trip.Id) ? 0 : 1) + (ids.Contains(trip.RefusedId) ? 0 : 1);
         }
 
-        world.Prove(Criterion.Exactly(
-            "audit-complete",
-            missing,
-            0,
-            "missing",
-            $"They list the same {first!.Count} transactions, of which the rules rejected "
-            + $"{refused}."));
+        world.Prove(
+            Criterion.Exactly(
+                "audit-complete",
+                missing,
+                0,
+                "missing",
+                $"They list the same {first!.Count} transactions, of which the rules rejected "
+                + $"{refused}."),
+            EvidenceLink.Transactions);
     }
 }

@@ -54,17 +54,21 @@ internal sealed class DemoBackendStop(DemoWorld world, SimulatedCpo backend, Sto
     }
 
     /// <summary>Checks that the session used the lock, and that the leg has its CDR.</summary>
-    public void Prove(LegAnswer leg)
+    public void Prove(string trip, LegAnswer leg)
     {
         bool isUsed = leg.State == LegState.Fulfilled && !IsLocked();
-        world.Prove(Criterion.Exactly(
-            "ocpi-reservation", isUsed ? 1 : 0, 1, "session",
-            $"The backend of {world.C.Name} locked her charge point with RESERVE_NOW, and her card "
-            + "opened it."));
+        world.Prove(
+            Criterion.Exactly(
+                "ocpi-reservation", isUsed ? 1 : 0, 1, "session",
+                $"The backend of {world.C.Name} locked her charge point with RESERVE_NOW, and her "
+                + "card opened it."),
+            EvidenceLink.Trip(trip));
         LegCdrAnswer cdr = leg.Cdr ?? throw DemoWorld.Failure($"The stop at {Evse} has no CDR.");
-        world.Prove(DemoBackends.Compare(
-            "ocpi-trip-cdr", _cdr!, cdr.EnergyWh, cdr.Total,
-            $"The backend's charge detail record (CDR) and the ledger both bill {cdr.Total}."));
+        world.Prove(
+            DemoBackends.Compare(
+                "ocpi-trip-cdr", _cdr!, cdr.EnergyWh, cdr.Total,
+                $"The backend's charge detail record (CDR) and the ledger both bill {cdr.Total}."),
+            EvidenceLink.Cdr(cdr.Id));
     }
 
     private bool IsLocked() =>

@@ -69,10 +69,12 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
                 .Count(evse => evse.Text("status") == "AVAILABLE")),
             count => count >= expected,
             stop);
-        world.Prove(Criterion.Exactly(
-            "ocpi-locations", available, expected, "EVSEs",
-            $"{world.C.Name} and {world.A.Name} each connect a backend by OCPI. The first "
-            + $"publishes {expected} more charge points, and the second receives them."));
+        world.Prove(
+            Criterion.Exactly(
+                "ocpi-locations", available, expected, "EVSEs",
+                $"{world.C.Name} and {world.A.Name} each connect a backend by OCPI. The first "
+                + $"publishes {expected} more charge points, and the second receives them."),
+            EvidenceLink.Stations);
     }
 
     /// <summary>Charges with the card of one backend at an EVSE of the other.</summary>
@@ -86,11 +88,13 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
                 .FirstOrDefault(each => each.Evse == evse.Id),
             found => found?.State == CdrState.Accepted,
             stop);
-        world.Prove(Compare(
-            "ocpi-card-cdr-at-cpo", sent, cdr!.EnergyWh, cdr.Total,
-            $"Elisa taps a card from the backend of {world.A.Name} at {world.C.Name}, and charges "
-            + $"{CarText.Energy(EnergyWh)}. The ledger bills {cdr.Total}, as does the backend of "
-            + $"{world.C.Name}."));
+        world.Prove(
+            Compare(
+                "ocpi-card-cdr-at-cpo", sent, cdr!.EnergyWh, cdr.Total,
+                $"Elisa taps a card from the backend of {world.A.Name} at {world.C.Name}, and "
+                + $"charges {CarText.Energy(EnergyWh)}. The ledger bills {cdr.Total}, as does the "
+                + $"backend of {world.C.Name}."),
+            EvidenceLink.Cdr(cdr.Session));
 
         IReadOnlyList<JsonObject> received = await world.UntilAsync(
             $"the CDR to reach the backend of {world.A.Name}",
@@ -102,7 +106,8 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
             $"The backend of {world.A.Name} receives one CDR for her card, also of {cdr.Total}.");
         bool isHers = received is [var only]
             && only["cdr_token"].Text("uid") == emsp.Emsp.CardUid(1);
-        world.Prove(returned with { Passed = returned.Passed && isHers });
+        world.Prove(
+            returned with { Passed = returned.Passed && isHers }, EvidenceLink.Cdr(cdr.Session));
         await ProveNoFaultsAsync(stop);
     }
 
@@ -182,9 +187,11 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
                 .Select(each => $"{each.Kind} {each.Key}: {each.Text}"));
         }
 
-        world.Prove(Criterion.Exactly(
-            "ocpi-no-faults", faults.Count, 0, "faults",
-            "Both backends received only valid OCPI, and the nodes list no problem for staff."));
+        world.Prove(
+            Criterion.Exactly(
+                "ocpi-no-faults", faults.Count, 0, "faults",
+                "Both backends received only valid OCPI, and the nodes list no problem for staff."),
+            EvidenceLink.Network);
         faults.ForEach(world.Display.Notice);
     }
 }

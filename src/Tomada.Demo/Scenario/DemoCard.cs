@@ -27,9 +27,11 @@ internal sealed class DemoCard(DemoWorld world)
         PlannerEvse evse = (await world.UnusedEvsesAsync(world.B, stop))
             .MaxBy(each => each.Connectors.Max(connector => connector.PowerMaxW))!;
         bool isRejected = !await ChargeAsync(evse, UnknownCard, stop);
-        world.Prove(Criterion.Exactly(
-            "unknown-card", isRejected ? 1 : 0, 1, "rejection",
-            $"A charging station of {world.B.Name} rejects a card that no member has issued."));
+        world.Prove(
+            Criterion.Exactly(
+                "unknown-card", isRejected ? 1 : 0, 1, "rejection",
+                $"A charging station of {world.B.Name} rejects a card that no member has issued."),
+            EvidenceLink.Stations);
 
         if (!await ChargeAsync(evse, Card, stop))
         {
@@ -42,10 +44,13 @@ internal sealed class DemoCard(DemoWorld world)
                 .FirstOrDefault(each => each.Evse == evse.Id),
             found => found?.State == CdrState.Accepted,
             stop);
-        world.Prove(Criterion.Exactly(
-            "card-session", (int)cdr!.EnergyWh, EnergyWh, "Wh",
-            $"Davi taps a card of {world.A.Name} there, and charges {CarText.Energy(EnergyWh)} "
-            + $"for {cdr.Total}. The ledger has the CDR, but not the card."));
+        world.Prove(
+            Criterion.Exactly(
+                "card-session", (int)cdr!.EnergyWh, EnergyWh, "Wh",
+                $"Davi taps a card of {world.A.Name} there, and charges "
+                + $"{CarText.Energy(EnergyWh)} for {cdr.Total}. The ledger has the CDR, but not "
+                + "the card."),
+            EvidenceLink.Cdr(cdr.Session));
     }
 
     /// <summary>Taps a card and charges at full power. Returns false if it is rejected.</summary>

@@ -6,7 +6,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>Bruno charges at another company without a reservation.</summary>
+/// <summary>A driver charges at another company without a reservation.</summary>
 internal sealed class DemoCharge(DemoWorld world, DemoCar car)
 {
     /// <summary>
@@ -21,29 +21,40 @@ internal sealed class DemoCharge(DemoWorld world, DemoCar car)
     public async Task RunAsync(CancellationToken stop)
     {
         DemoCompany cpo = world.StationOperators.Last(each => each != world.B);
+        (LegCdrAnswer cdr, double openMs) = await ChargeAsync(cpo, stop);
+        world.Prove(
+            world.Target(
+                "charge-now",
+                "Start charging without a reservation",
+                openMs,
+                OpenLimitMs,
+                $"Bruno plugs in at {cpo.Name} without a reservation, and charges {EnergyKwh} kWh "
+                + $"for {cdr.Total}."),
+            EvidenceLink.Cdr(cdr.Id).DecidedIn(openMs));
+    }
+
+    /// <summary>Charges at an unused EVSE, and waits until the CDR is accepted.</summary>
+    /// <returns>The CDR, and the time until the session started.</returns>
+    public async Task<(LegCdrAnswer Cdr, double OpenMs)> ChargeAsync(
+        DemoCompany cpo, CancellationToken stop)
+    {
         EvseId unused = (await world.UnusedEvsesAsync(cpo, stop))[0].Id;
         string evse = unused.ToString();
         long asked = Stopwatch.GetTimestamp();
         Task<JsonElement> charge = car.ChargeAsync(unused, EnergyKwh, stop);
         await world.UntilAsync(
-            "Bruno's session to start",
+            "the session to start",
             () => Task.FromResult(charge.IsCompleted || IsCharging(evse)),
             isStarted => isStarted,
             stop);
         double openMs = Stopwatch.GetElapsedTime(asked).TotalMilliseconds;
         DemoCar.Require(await charge, "Charging without a reservation");
         LegCdrAnswer? cdr = await world.UntilAsync(
-            "Bruno's session to be billed",
+            "the session to be billed",
             () => CdrAsync(unused, stop),
             found => found?.State == CdrState.Accepted,
             stop);
-        world.Prove(world.Target(
-            "charge-now",
-            "Start charging without a reservation",
-            openMs,
-            OpenLimitMs,
-            $"Bruno plugs in at {cpo.Name} without a reservation, and charges {EnergyKwh} kWh "
-            + $"for {cdr!.Total}."));
+        return (cdr!, openMs);
     }
 
     private bool IsCharging(string evse) => world.Stations.Events.Any(each =>
@@ -51,6 +62,6 @@ internal sealed class DemoCharge(DemoWorld world, DemoCar car)
         && each.GetProperty("evse").GetString() == evse);
 
     private async Task<LegCdrAnswer?> CdrAsync(EvseId evse, CancellationToken stop) =>
-        (await world.B.Public.Trips().SelectMany(trip => trip.Legs)
+        (await world.Up[0].Public.Trips().SelectMany(trip => trip.Legs)
             .FirstOrDefaultAsync(leg => leg.Evse == evse && leg.Cdr is not null, stop))?.Cdr;
 }

@@ -32,15 +32,17 @@ internal static class DemoChargers
     }
 
     /// <summary>Checks that one of them served a stop of the trip.</summary>
-    public static void Prove(DemoWorld world)
+    public static void Prove(DemoWorld world, string trip)
     {
         int served = world.Stations.Events.Count(each =>
             each.GetProperty("event").GetString() == "SessionEnded"
             && each.GetProperty("station").GetString() is { } station
             && world.Data.SitesOf(world.B.Id).Any(site => site.Id.Name == station));
-        world.Prove(Criterion.Exactly(
-            "ocpp-sessions", served, 1, "sessions",
-            $"The session at {world.B.Name} ran on a station that supports only OCPP 1.6."));
+        world.Prove(
+            Criterion.Exactly(
+                "ocpp-sessions", served, 1, "sessions",
+                $"The session at {world.B.Name} ran on a station that supports only OCPP 1.6."),
+            EvidenceLink.Trip(trip));
     }
 
     private static async Task<string> ListeningAsync(ChildProcess gateway, CancellationToken stop)

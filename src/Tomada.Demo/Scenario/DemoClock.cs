@@ -38,19 +38,19 @@ internal sealed class DemoClock(DemoWorld world)
     public async Task SetAsync(int factor, Func<Rules, Rules> change, CancellationToken stop)
     {
         IReadOnlyList<DemoCompany> up = world.Up;
-        if (up.Count < DemoWorld.Quorum)
+        if (up.Count < world.Quorum)
         {
             throw UserException.Unreachable("Too few nodes are running to change the clock.");
         }
 
-        Rules rules = (await up[0].Control.RulesAsync(stop)).Rules;
+        (Rules rules, int votesNeeded, _, _) = await up[0].Control.RulesAsync(stop);
         SetRules vote = new(change(rules) with
         {
             Version = rules.Version + 1,
             ClockFactor = factor,
             DecisionMaxMs = Math.Min(Rules.DecisionMostMs, Rules.Default.DecisionMaxMs * factor),
         });
-        await Task.WhenAll(up.Take(DemoWorld.Quorum).Select(each => world.IsLasting
+        await Task.WhenAll(up.Take(votesNeeded).Select(each => world.IsLasting
             ? each.SubmitAsync(vote, stop)
             : each.SubmitAsync(vote, world.Decisions, stop)));
         await world.UntilAsync(

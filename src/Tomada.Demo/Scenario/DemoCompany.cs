@@ -101,7 +101,12 @@ public sealed class DemoCompany : IAsyncDisposable
         kept.Save(DataDirectory);
     }
 
-    public void StartNode() => StartNode(null, []);
+    /// <param name="isBehind">Whether it is not up until <see cref="MarkCaughtUp"/>.</param>
+    public void StartNode(bool isBehind = false)
+    {
+        _isStopped |= isBehind;
+        StartNode(null, []);
+    }
 
     /// <summary>Starts the node with another build's program, or with more variables.</summary>
     public void StartNode(string? program, IEnumerable<KeyValuePair<string, string>> variables) =>

@@ -65,7 +65,7 @@ internal sealed class DemoDisplay(IAnsiConsole console)
     }
 
     /// <summary>Prints the speeds and measurements, and the number of checks that passed.</summary>
-    public void Summary(IReadOnlyList<Criterion> criteria)
+    public void Summary(IReadOnlyList<Criterion> criteria, IReadOnlyList<DemoCheck> checks)
     {
         Chapter("Results");
         Row("", "Measured", "Target", "");
@@ -76,8 +76,7 @@ internal sealed class DemoDisplay(IAnsiConsole console)
             Row(each.Title!, Value(each.Measured, each.Unit), limit, Verdict(each));
         }
 
-        Criterion[] checks = [.. criteria.Where(each => each.Title is null)];
-        Step($"{checks.Count(each => each.Passed)} of {checks.Length} checks passed.");
+        Step($"{checks.Count(each => !each.Criterion.FailsRun)} of {checks.Count} checks passed.");
         if (criteria.Where(each => each.FailsRun).ToArray() is [_, ..] failed)
         {
             Step($"Failed: {string.Join(", ", failed.Select(each => each.Id))}. "

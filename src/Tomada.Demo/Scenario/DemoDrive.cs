@@ -26,7 +26,7 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
         TripAnswer ended = await world.TripAsync(
             world.A, trip.Id, seen => seen.State is TripState.Completed or TripState.Partial, stop);
         Prove([.. ended.Legs]);
-        backendStop?.Prove(ended.Legs.Single(leg => world.IsAtBackend(leg.Evse)));
+        backendStop?.Prove(trip.Id, ended.Legs.Single(leg => world.IsAtBackend(leg.Evse)));
         await new DemoCharge(world, trip.Bruno).RunAsync(stop);
         if (world.Options.Ocpp)
         {
@@ -110,24 +110,28 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
     {
         LegAnswer[] atStations = [.. legs.Where(leg => !world.IsAtBackend(leg.Evse))];
         bool areAll = atStations.Length == legs.Length;
-        world.Prove(Criterion.Exactly(
-            "station-state-over-mqtt",
-            atStations.Count(ShowedItsStates),
-            atStations.Length,
-            "stations",
-            $"{(areAll ? "Each charge point" : $"The first {atStations.Length} charge points")} "
-            + "showed RESERVED shortly before her arrival, and then CHARGING."));
-        world.Prove(Criterion.Exactly(
-            "sessions",
-            legs.Count(leg => leg.State == LegState.Fulfilled),
-            legs.Length,
-            "sessions",
-            $"All {legs.Length} sessions are on the ledger"
-            + (areAll ? " with meter readings signed by the stations" : "")
-            + $": {CarText.Energy(legs.Sum(leg => leg.Session?.EnergyWh ?? 0))}."));
+        world.Prove(
+            Criterion.Exactly(
+                "station-state-over-mqtt",
+                atStations.Count(ShowedItsStates),
+                atStations.Length,
+                "stations",
+                (areAll ? "Each charge point" : $"The first {atStations.Length} charge points")
+                + " showed RESERVED shortly before her arrival, and then CHARGING."),
+            EvidenceLink.Trip(trip.Id));
+        world.Prove(
+            Criterion.Exactly(
+                "sessions",
+                legs.Count(leg => leg.State == LegState.Fulfilled),
+                legs.Length,
+                "sessions",
+                $"All {legs.Length} sessions are on the ledger"
+                + (areAll ? " with meter readings signed by the stations" : "")
+                + $": {CarText.Energy(legs.Sum(leg => leg.Session?.EnergyWh ?? 0))}."),
+            EvidenceLink.Trip(trip.Id));
         if (world.Options.Ocpp)
         {
-            DemoChargers.Prove(world);
+            DemoChargers.Prove(world, trip.Id);
         }
     }
 

@@ -25,17 +25,20 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
         world.Display.Step(
             $"{leader.Name} is the Paxos leader, and has proposed block {last.Height}. Its node is "
             + "killed (SIGKILL).");
-        string id = await trip.ReserveWithoutAsync(leader, stop);
+        Latencies reservation = new();
+        string id = await reservation.MeasureAsync(() => trip.ReserveAtRunningAsync(stop));
         TripAnswer[] seen =
             await Task.WhenAll(world.Up.Select(each => world.ConfirmedAsync(each, id, stop)));
         BlockSummaryAnswer next = await world.Up[0].Public.Blocks(max: 1).FirstAsync(stop);
-        world.Prove(Criterion.Exactly(
-            "trip-without-leader",
-            seen.Min(each => each.Legs.Count(leg => leg.State == LegState.Confirmed)),
-            trip.Stops.Count(each => each.Evse.Company != leader.Id),
-            "legs",
-            $"Two of three are a quorum. {world.Company(next.Proposer).Name} takes the lead, and "
-            + "the two reserve a trip with a stop at each."));
+        world.Prove(
+            Criterion.Exactly(
+                "trip-without-leader",
+                seen.Min(each => each.Legs.Count(leg => leg.State == LegState.Confirmed)),
+                trip.Stops.Count(each => each.Evse.Company != leader.Id),
+                "legs",
+                $"Two of three are a quorum. {world.Company(next.Proposer).Name} takes the lead, "
+                + "and the two reserve a trip with a stop at each."),
+            EvidenceLink.Trip(id).DecidedIn(reservation.Percentile(50)));
         await RestartAsync(leader, "leader-caught-up", stop);
     }
 
@@ -56,12 +59,14 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
         TripAnswer expired =
             await world.TripAsync(world.A, id, seen => seen.State != TripState.Held, stop);
         int free = expired.Legs.Count(leg => leg.State == LegState.Released);
-        world.Prove(Criterion.Exactly(
-            "killed-trip-expires",
-            expired.State == TripState.Expired && !isConfirmed ? free : -1,
-            expired.Legs.Count(),
-            "legs free",
-            "At the deadline the ledger releases every stop, and her car is notified."));
+        world.Prove(
+            Criterion.Exactly(
+                "killed-trip-expires",
+                expired.State == TripState.Expired && !isConfirmed ? free : -1,
+                expired.Legs.Count(),
+                "legs free",
+                "At the deadline the ledger releases every stop, and her car is notified."),
+            EvidenceLink.Trip(id));
         await WithoutCAsync(stop);
         await ReturnAsync(stop);
     }
@@ -91,24 +96,29 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
         PlanBody plan = await trip.Alice.PlanAsync([world.C.Id], stop);
         string id = DemoTrip.RequireConfirmed(await trip.Alice.ReserveAsync(stop));
         await world.ConfirmedAsync(world.B, id, stop);
-        world.Prove(Criterion.Exactly(
-            "trip-without-c",
-            plan.Stops.Select(each => each.Evse.Company).Distinct().Count(),
-            2,
-            "owners",
-            "The other two companies carry on, and confirm a trip that uses only their stations."));
+        world.Prove(
+            Criterion.Exactly(
+                "trip-without-c",
+                plan.Stops.Select(each => each.Evse.Company).Distinct().Count(),
+                2,
+                "owners",
+                "The other two companies carry on, and confirm a trip that uses only their "
+                + "stations."),
+            EvidenceLink.Trip(id));
     }
 
     private async Task RestartAsync(DemoCompany company, string check, CancellationToken stop)
     {
         StatusAnswer[] statuses = await new DemoNetwork(world).RestartAsync(company, stop);
-        world.Prove(Criterion.Exactly(
-            check,
-            statuses.DistinctBy(each => each.StateRoot).Count(),
-            1,
-            "state root",
-            $"{company.Name} restarts, fetches what it missed, and reaches the same state at block "
-            + $"{statuses[0].Height}."));
+        world.Prove(
+            Criterion.Exactly(
+                check,
+                statuses.DistinctBy(each => each.StateRoot).Count(),
+                1,
+                "state root",
+                $"{company.Name} restarts, fetches what it missed, and reaches the same state at "
+                + $"block {statuses[0].Height}."),
+            EvidenceLink.Block(statuses[0].Height));
     }
 
     private async Task ReturnAsync(CancellationToken stop)

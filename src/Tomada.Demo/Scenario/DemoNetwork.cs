@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Tomada.Api;
 using Tomada.Api.Control;
-using Tomada.Node.Configuration;
 using Tomada.Routing;
 
 namespace Tomada.Demo.Scenario;
@@ -37,13 +36,21 @@ internal sealed class DemoNetwork(DemoWorld world)
         // This cleans up after a node that was stopped from outside.
         await company.KillNodeAsync();
         company.StartNode();
+        return await CatchUpAsync(company, stop);
+    }
+
+    /// <summary>Waits until a node that has just started is at the same block as the others.
+    /// </summary>
+    /// <returns>Their statuses at that block.</returns>
+    public async Task<StatusAnswer[]> CatchUpAsync(DemoCompany company, CancellationToken stop)
+    {
         await world.UntilAsync(
-            $"the node of {company.Name} to restart",
+            $"the node of {company.Name} to start",
             () => Task.FromResult(NodeEndpoints.TryLoad(company.DataDirectory)),
             endpoints => endpoints is { Http: not null, Mqtt: not null } || !company.IsRunning,
             stop);
         StatusAnswer[] statuses = await world.UntilAsync(
-            "the restarted node to catch up",
+            $"{company.Name} to catch up",
             () => Task.WhenAll(
                 world.Up.Append(company).Select(each => each.Control.StatusAsync(stop))),
             all => all.DistinctBy(each => each.Height).Count() == 1,
@@ -54,11 +61,9 @@ internal sealed class DemoNetwork(DemoWorld world)
 
     private long StartNodes()
     {
-        (NetworkConfig network, MulticastConfig multicast) =
-            LoopbackNetwork.Draw("demo", world.Companies.Count, simulated: true);
         foreach (DemoCompany company in world.Companies)
         {
-            company.Init(network with { Name = "Tomada demo" }, multicast);
+            company.Init(world.Network.Config, world.Network.Multicast);
             DemoDetails.Write(world, company);
             company.StartNode();
         }
@@ -87,18 +92,22 @@ internal sealed class DemoNetwork(DemoWorld world)
             all => all.All(each => each.Reachable.Length == others),
             stop);
         int pairs = world.Companies.Count * others;
-        world.Prove(Criterion.Exactly(
-            "discovery",
-            statuses.Sum(each => each.Reachable.Length),
-            pairs,
-            "found",
-            "The nodes find each other by multicast, with no addresses configured."));
-        world.Prove(Criterion.Exactly(
-            "handshake",
-            statuses.Sum(each => each.Reachable.Count(other => other != each.Company)),
-            pairs,
-            "proven",
-            "They authenticate each other with mutual TLS and each company's identity key."));
+        world.Prove(
+            Criterion.Exactly(
+                "discovery",
+                statuses.Sum(each => each.Reachable.Length),
+                pairs,
+                "found",
+                "The nodes find each other by multicast, with no addresses configured."),
+            EvidenceLink.Network);
+        world.Prove(
+            Criterion.Exactly(
+                "handshake",
+                statuses.Sum(each => each.Reachable.Count(other => other != each.Company)),
+                pairs,
+                "proven",
+                "They authenticate each other with mutual TLS and each company's identity key."),
+            EvidenceLink.Members);
     }
 
     private async Task CreateAsync(CancellationToken stop)
@@ -109,13 +118,15 @@ internal sealed class DemoNetwork(DemoWorld world)
             all => all.All(each => each.Phase == "RUNNING"),
             stop);
         string[] networks = [.. statuses.Select(each => each.Network).Distinct()];
-        world.Prove(Criterion.Exactly(
-            "genesis",
-            networks.Length,
-            1,
-            "network",
-            "All three sign the same genesis block. They decide every further block of their "
-            + "shared ledger by Byzantine Paxos."));
+        world.Prove(
+            Criterion.Exactly(
+                "genesis",
+                networks.Length,
+                1,
+                "network",
+                "All three sign the same genesis block. They decide every further block of "
+                + "their blockchain by Byzantine Paxos."),
+            EvidenceLink.Block(1));
         foreach (DemoCompany company in world.Companies)
         {
             await world.UntilAsync(
@@ -159,12 +170,14 @@ internal sealed class DemoNetwork(DemoWorld world)
                 world.StationOperators.Select(company => company.Control.StationsAsync(stop))),
             all => all.Sum(each => each.Count(station => station.Online)) == expected,
             stop);
-        world.Prove(Criterion.Exactly(
-            "stations-online",
-            online.Sum(each => each.Count(station => station.Online)),
-            expected,
-            "stations",
-            $"They publish {sites.Sum(site => site.Evses.Length)} charge points "
-            + $"(EVSEs), and their {expected} charging stations connect over MQTT."));
+        world.Prove(
+            Criterion.Exactly(
+                "stations-online",
+                online.Sum(each => each.Count(station => station.Online)),
+                expected,
+                "stations",
+                $"They publish {sites.Sum(site => site.Evses.Length)} charge points "
+                + $"(EVSEs), and their {expected} charging stations connect over MQTT."),
+            EvidenceLink.Stations);
     }
 }

@@ -9,6 +9,7 @@ namespace Tomada.Demo.Scenario;
 /// <param name="Ocpp">Connect company B's charging stations through OCPP.</param>
 /// <param name="IsStrict">Fail if a speed target is missed.</param>
 /// <param name="Ocpi">Connect backends of companies A and C through OCPI.</param>
+/// <param name="Companies">The number of members that the network grows to.</param>
 public sealed record DemoOptions(
     bool Once,
     bool Kill,
@@ -17,10 +18,18 @@ public sealed record DemoOptions(
     bool KeepFolder,
     bool Ocpp,
     bool IsStrict = false,
-    bool Ocpi = false)
+    bool Ocpi = false,
+    int Companies = DemoOptions.Founders)
 {
+    public const int Founders = 3;
+
+    public const int CompaniesMax = 10;
+
     /// <summary>At this speed, a drive of ten hours takes twenty seconds.</summary>
     public const int DefaultClockFactor = 1_800;
+
+    /// <summary>With --once, nobody watches the car on the map.</summary>
+    public const int OnceClockFactor = 3_600;
 
     public const int ClockFactorMin = 60;
 

@@ -28,8 +28,40 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
 
     public async Task RunAsync(CancellationToken stop)
     {
-        string network = (await world.A.Control.StatusAsync(stop)).Network;
-        Period closed = await world.A.Control.PeriodAsync(period, stop);
+        if (!world.Options.RunsEveryCheck)
+        {
+            await PayAsync(stop);
+            return;
+        }
+
+        var (all, asked) = await OrderAllAsync(stop);
+        int seen = await PayBadlyAsync(all, asked, stop);
+        // One in parts; each of the others late, and twice.
+        int made = all.Length == 0 ? 0 : 1 + (2 * (all.Length - 1));
+        world.Prove(
+            Criterion.Exactly(
+                "bank-mistakes", seen, made, "mistakes",
+                "The payees notice each of the bank's mistakes in their bank statements."),
+            EvidenceLink.Period(period));
+    }
+
+    /// <summary>Sends the payments through a bank that makes no mistake.</summary>
+    public async Task PayAsync(CancellationToken stop)
+    {
+        var (all, asked) = await OrderAllAsync(stop);
+        foreach (CreditTransfer each in all)
+        {
+            await BookAsync(each, [asked[each.Reference.ToString()]], stop);
+            await SettleAsync(each, stop);
+        }
+    }
+
+    /// <summary>Returns the period's payments, and the bank's orders by their reference.</summary>
+    private async Task<(ImmutableArray<CreditTransfer>, Dictionary<string, BankTransfer>)>
+        OrderAllAsync(CancellationToken stop)
+    {
+        string network = (await world.Up[0].Control.StatusAsync(stop)).Network;
+        Period closed = await world.Up[0].Control.PeriodAsync(period, stop);
         ImmutableArray<CreditTransfer> all =
         [
             .. closed.Payments.Select(each => new CreditTransfer(
@@ -44,23 +76,7 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
             }
         }
 
-        if (!world.Options.RunsEveryCheck)
-        {
-            foreach (CreditTransfer each in all)
-            {
-                await BookAsync(each, [asked[each.Reference.ToString()]], stop);
-                await SettleAsync(each, stop);
-            }
-
-            return;
-        }
-
-        int seen = await PayBadlyAsync(all, asked, stop);
-        // One in parts; each of the others late, and twice.
-        int made = all.Length == 0 ? 0 : 1 + (2 * (all.Length - 1));
-        world.Prove(Criterion.Exactly(
-            "bank-mistakes", seen, made, "mistakes",
-            "The payees notice each of the bank's mistakes in their bank statements."));
+        return (all, asked);
     }
 
     /// <summary>The payer writes its file, and the bank reads it.</summary>
@@ -69,7 +85,7 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
     {
         PaymentAccounts accounts = new(
         [
-            .. world.Companies.Select(each =>
+            .. world.Founders.Select(each =>
                 new PaymentAccount(each.Id, each.Name, null, each.Id.Value, null, null)),
         ]);
         BankClient bank = new(Company(payer).Control);
@@ -143,13 +159,16 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
         string why = (await trip.AskOnceMoreAsync(stop)).TryGetProperty("why", out var said)
             ? said.GetString() ?? ""
             : "";
-        world.Prove(Criterion.Exactly(
-            "late-payment",
-            why.Contains("overdue", StringComparison.OrdinalIgnoreCase) ? 1 : 0,
-            1,
-            "refusal",
-            $"The bank delays the payment to {Company(payment.To).Name}. While it is overdue, "
-            + $"customers of {Company(payment.From).Name} cannot reserve at other companies."));
+        world.Prove(
+            Criterion.Exactly(
+                "late-payment",
+                why.Contains("overdue", StringComparison.OrdinalIgnoreCase) ? 1 : 0,
+                1,
+                "refusal",
+                $"The bank delays the payment to {Company(payment.To).Name}. While it is overdue, "
+                + $"customers of {Company(payment.From).Name} cannot reserve at other "
+                + "companies."),
+            EvidenceLink.Period(period));
     }
 
     /// <summary>Has the payer report the payment and the payee confirm it.</summary>

@@ -23,7 +23,7 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
 
     private static readonly EvseId s_evse = EvseId.Parse("br-aaa/estancia-centro-1");
 
-    public static async Task<Criterion?> RunAsync(DemoWorld world, CancellationToken stop)
+    public static async Task<DemoCheck?> RunAsync(DemoWorld world, CancellationToken stop)
     {
         await new DemoStations(world).AddAsync(world.A, SiteOf(world.Data), stop);
         (CarConfig config, _) =
@@ -64,7 +64,7 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
         };
     }
 
-    private async Task<Criterion> BreakAsync(Task<LegBrokenBody> broken, CancellationToken stop)
+    private async Task<DemoCheck> BreakAsync(Task<LegBrokenBody> broken, CancellationToken stop)
     {
         await Task.WhenAll(
             car.WaitForNetworkAsync(stop),
@@ -87,7 +87,7 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
         AlternativeBody best = lost.Alternatives.FirstOrDefault()
             ?? throw DemoWorld.Failure($"The driver was offered no alternative to {lost.Evse}.");
         TripId instead = await ReserveAsync(best.Evse, best.Window, ReplacedTrip.Of(lost), stop);
-        return world.Target(
+        Criterion replaced = world.Target(
             "leg-replaced",
             "Replace a faulty charge point",
             await ReplacedAfterMsAsync(instead, stop),
@@ -95,6 +95,7 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
             $"A charge point that Carla has reserved in {world.Data.TownOf(best.Evse)} breaks "
             + $"down. She gets another one from {world.Company(best.Evse.Company).Name}, and "
             + $"{world.A.Name} owes a penalty of {lost.Penalty}.");
+        return new(replaced, EvidenceLink.Trip($"{instead}").DecidedIn(replaced.Measured));
     }
 
     private async Task<TripId> ReserveAsync(

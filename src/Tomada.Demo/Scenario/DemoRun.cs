@@ -10,6 +10,9 @@ public static class DemoRun
     /// <summary>The speed target for the whole demo.</summary>
     private static readonly TimeSpan s_totalTarget = TimeSpan.FromSeconds(90);
 
+    /// <summary>What each company of --companies adds to that target.</summary>
+    private static readonly TimeSpan s_joinTarget = TimeSpan.FromSeconds(30);
+
     public static async Task<int> RunAsync(DemoOptions options, CancellationToken interrupted)
     {
         DemoWorld world = DemoWorld.Create("demo", options);
@@ -17,7 +20,7 @@ public static class DemoRun
         {
             await using LiveDemo? live = options.Once ? null : new LiveDemo(world);
             await world.WatchAsync(stop => PlayAsync(world, live, stop), interrupted);
-            world.Display.Summary(world.Criteria);
+            world.Display.Summary(world.Criteria, world.Checks);
             if (options.JsonFile is { } file)
             {
                 CriteriaFile.Write(file.FullName, world.Criteria, world.Passed);
@@ -42,8 +45,8 @@ public static class DemoRun
         await new DemoNetwork(world).FormAsync(() => PrintLinkAsync(world, live, stop), stop);
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
-        Task<Criterion?> plug = world.Options.Kill
-            ? Task.FromResult<Criterion?>(null)
+        Task<DemoCheck?> plug = world.Options.Kill
+            ? Task.FromResult<DemoCheck?>(null)
             : DemoPlug.RunAsync(world, ending.Token);
         try
         {
@@ -56,11 +59,12 @@ public static class DemoRun
             await ((Task)plug).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
+        int joined = world.Companies.Count - world.Founders.Count;
         world.Record(world.Target(
             "total-time",
             "Whole demo",
             Stopwatch.GetElapsedTime(started).TotalMilliseconds,
-            s_totalTarget.TotalMilliseconds));
+            (s_totalTarget + (s_joinTarget * joined)).TotalMilliseconds));
     }
 
     private static async Task PrintLinkAsync(
@@ -75,7 +79,7 @@ public static class DemoRun
     /// <param name="plug">A side story that must end before the clock speeds up.</param>
     /// <param name="stop">Stops the demo.</param>
     private static async Task TravelAsync(
-        DemoWorld world, Task<Criterion?> plug, CancellationToken stop)
+        DemoWorld world, Task<DemoCheck?> plug, CancellationToken stop)
     {
         DemoTrip trip = await DemoTrip.PrepareAsync(world, stop);
         if (world.Options.Kill)
@@ -94,12 +98,17 @@ public static class DemoRun
 
         if (await plug is { } replaced)
         {
-            world.Prove(replaced);
+            world.Prove(replaced.Criterion, replaced.Evidence);
         }
 
         await new DemoDrive(world, trip).RunAsync(stop);
         await new DemoSettlement(world, trip).RunAsync(stop);
         await new DemoFailure(world, trip).KillLeaderAsync(stop);
+        if (world.Options.Companies > world.Founders.Count)
+        {
+            await new DemoGrowth(world, trip).RunAsync(stop);
+        }
+
         await new DemoAudit(world, trip).RunAsync(stop);
     }
 

@@ -28,24 +28,29 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
             () => world.A.Public.SettlementAsync(Period, stop),
             seen => seen.State == PeriodState.Final,
             stop);
-        world.Prove(Criterion.Exactly(
-            "payments-confirmed",
-            final.Payments.Count(each => each.State == PaymentState.Confirmed),
-            final.Payments.Count(),
-            "payments",
-            "The money goes through a simulated bank, and each payee confirms it on the ledger."));
+        world.Prove(
+            Criterion.Exactly(
+                "payments-confirmed",
+                final.Payments.Count(each => each.State == PaymentState.Confirmed),
+                final.Payments.Count(),
+                "payments",
+                "The money goes through a simulated bank, and each payee confirms it on the "
+                + "ledger."),
+            EvidenceLink.Period(Period));
     }
 
     private void ProveSums(SettlementAnswer closed)
     {
         Position[] positions = [.. closed.Positions.Select(each => each.Read(Position.Codec))];
         var currencies = positions.GroupBy(each => each.Net.Currency);
-        world.Prove(Criterion.Exactly(
-            "settlement-sums-to-zero",
-            currencies.Count(each => each.Sum(position => position.Net.Amount) == 0),
-            currencies.Count(),
-            "currencies",
-            "The settlement period ends, and netting leaves balances that add up to zero:"));
+        world.Prove(
+            Criterion.Exactly(
+                "settlement-sums-to-zero",
+                currencies.Count(each => each.Sum(position => position.Net.Amount) == 0),
+                currencies.Count(),
+                "currencies",
+                "The settlement period ends, and netting leaves balances that add up to zero:"),
+            EvidenceLink.Period(Period));
         foreach ((CompanyId company, Money balance) in positions)
         {
             long net = balance.Amount;
@@ -77,13 +82,15 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
         await judge.SubmitAsync(new VoteDispute(session, false), world.Decisions, stop);
         TripAnswer after =
             await world.TripAsync(world.B, trip.Id, seen => seen.Legs.Any(IsCredited), stop);
-        world.Prove(Criterion.Exactly(
-            "dispute-decided",
-            after.Legs.Count(IsCredited),
-            1,
-            "charge",
-            $"{world.A.Name} disputes a CDR of {total} from {world.Company(owner).Name}. "
-            + $"{judge.Name}, which is not involved, decides that only {admitted} is due."));
+        world.Prove(
+            Criterion.Exactly(
+                "dispute-decided",
+                after.Legs.Count(IsCredited),
+                1,
+                "charge",
+                $"{world.A.Name} disputes a CDR of {total} from {world.Company(owner).Name}. "
+                + $"{judge.Name}, which is not involved, decides that only {admitted} is due."),
+            EvidenceLink.Cdr(session));
     }
 
     private static bool IsCredited(LegAnswer leg) => leg.Cdr?.State == CdrState.Credited;
@@ -116,14 +123,16 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
             stop);
         LegAnswer[] legs = [.. seen.Legs];
         long total = legs.Sum(leg => leg.Cdr!.Total.Amount);
-        world.Prove(Criterion.Exactly(
-            "cdrs",
-            legs.Count(leg => leg.Cdr!.Total.Amount <= leg.PriceCap.Amount),
-            legs.Length,
-            "CDRs",
-            $"Every node computes the same {legs.Length} charge detail records (CDRs) for Alice's "
-            + "trip. Each is within its reserved price, and they total "
-            + $"{new Money(total, Currency.Brl)}."));
+        world.Prove(
+            Criterion.Exactly(
+                "cdrs",
+                legs.Count(leg => leg.Cdr!.Total.Amount <= leg.PriceCap.Amount),
+                legs.Length,
+                "CDRs",
+                $"Every node computes the same {legs.Length} charge detail records (CDRs) for "
+                + "Alice's trip. Each is within its reserved price, and they total "
+                + $"{new Money(total, Currency.Brl)}."),
+            EvidenceLink.Trip(trip.Id));
         return legs;
     }
 }

@@ -26,6 +26,9 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     private readonly Latencies _confirmations = new();
     private ImmutableArray<StopBody> _stops = [];
 
+    /// <summary>The last day after Alice's trip on which its stops are reserved.</summary>
+    private int _lastDay = MeasuredTrips + 1;
+
     /// <summary>The id of Alice's trip, once it is confirmed.</summary>
     public string Id { get; private set; } = "";
 
@@ -67,7 +70,7 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
         {
             PlanBody plan = await alice.PlanAsync([], stop);
             int owners = plan.Stops.DistinctBy(each => each.Evse.Company).Count();
-            if (owners == world.Companies.Count || attempt == DemoWorld.AttemptsMax)
+            if (owners == world.Founders.Count || attempt == DemoWorld.AttemptsMax)
             {
                 return plan;
             }
@@ -85,13 +88,15 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
         PlanBody plan = await PlanAsync(stop);
         world.Display.Route(plan, world);
         _stops = plan.Stops;
-        world.Prove(Criterion.Exactly(
-            "route-across-owners",
-            _stops.Select(each => each.Evse.Company).Distinct().Count(),
-            world.Companies.Count,
-            "owners",
-            "The route needs a charging stop at each of the three companies."));
         Id = RequireConfirmed(await _confirmations.MeasureAsync(() => alice.ReserveAsync(stop)));
+        world.Prove(
+            Criterion.Exactly(
+                "route-across-owners",
+                _stops.Select(each => each.Evse.Company).Distinct().Count(),
+                world.Founders.Count,
+                "owners",
+                "The route needs a charging stop at each of the three companies."),
+            EvidenceLink.Trip(Id));
         world.Alice.Begin(Id, plan, world.Data.Trip.StartSocPermille);
         int confirmed = 0;
         foreach (DemoCompany company in world.Companies)
@@ -100,13 +105,15 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
             confirmed += trip.Legs.Count(leg => leg.State == LegState.Confirmed);
         }
 
-        world.Prove(Criterion.Exactly(
-            "atomic-reservation",
-            confirmed,
-            _stops.Length * world.Companies.Count,
-            "legs",
-            $"One transaction reserves all {_stops.Length} stops. Paxos decides it, and every "
-            + "company sees them confirmed."));
+        world.Prove(
+            Criterion.Exactly(
+                "atomic-reservation",
+                confirmed,
+                _stops.Length * world.Companies.Count,
+                "legs",
+                $"One transaction reserves all {_stops.Length} stops. Paxos decides it, and every "
+                + "company sees them confirmed."),
+            EvidenceLink.Trip(Id).DecidedIn(_confirmations.Percentile(50)));
         await AcknowledgedAsync(stop);
     }
 
@@ -121,7 +128,8 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
             .. _stops[..^1].Select(each => LegOf(each, NeighbourOf(each.Evse, booked))),
             LegOf(last, last.Evse),
         ];
-        JsonElement answer = await bruno.ReserveLegsAsync(legs, stop);
+        Latencies rejection = new();
+        JsonElement answer = await rejection.MeasureAsync(() => bruno.ReserveLegsAsync(legs, stop));
         bool isExplained = Text(answer, "code") == "OCCUPIED"
             && Text(answer, "why").Contains(last.Evse.ToString(), StringComparison.Ordinal);
         TransactionAnswer? rejected = await world.UntilAsync(
@@ -135,15 +143,17 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
         int stillHeld = await world.C.Public.Trips().Where(trip => trip.Home == world.B.Id)
             .SelectMany(trip => trip.Legs)
             .CountAsync(leg => leg.State is LegState.Held or LegState.Accepted, stop);
-        world.Prove(Criterion.Exactly(
-            "all-or-nothing-on-refusal",
-            stillHeld + (isExplained ? 0 : 1),
-            0,
-            "legs held",
-            $"Bruno, a customer of {world.B.Name}, asks for {legs.Length} stops. The last is "
-            + $"Alice's charge point in {world.Data.TownOf(last.Evse)} at "
-            + $"{Display.Clock(last.Window.From)}, so the ledger rejects his whole trip and holds "
-            + "none of the stops."));
+        world.Prove(
+            Criterion.Exactly(
+                "all-or-nothing-on-refusal",
+                stillHeld + (isExplained ? 0 : 1),
+                0,
+                "legs held",
+                $"Bruno, a customer of {world.B.Name}, asks for {legs.Length} stops. The last is "
+                + $"Alice's charge point in {world.Data.TownOf(last.Evse)} at "
+                + $"{Display.Clock(last.Window.From)}, so the ledger rejects his whole trip and "
+                + "holds none of the stops."),
+            EvidenceLink.Transaction(RefusedId).DecidedIn(rejection.Percentile(50)));
     }
 
     /// <summary>Times reservations of the same stops on the following days.</summary>
@@ -166,13 +176,15 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
                 await _confirmations.MeasureAsync(() => bruno.ReserveLegsAsync(legs, stop)));
         }
 
-        world.Prove(world.Target(
-            "trip-p95",
-            "Reserve a trip at three companies (p95)",
-            _confirmations.Percentile(95),
-            ConfirmationLimitMs,
-            $"Bruno reserves the same route on each of the next {MeasuredTrips} days. The median "
-            + $"reservation takes {_confirmations.Percentile(50):F0} ms."));
+        world.Prove(
+            world.Target(
+                "trip-p95",
+                "Reserve a trip at three companies (p95)",
+                _confirmations.Percentile(95),
+                ConfirmationLimitMs,
+                $"Bruno reserves the same route on each of the next {MeasuredTrips} days. The "
+                + $"median reservation takes {_confirmations.Percentile(50):F0} ms."),
+            new EvidenceLink(["trips"]).DecidedIn(_confirmations.Percentile(50)));
     }
 
     /// <summary>
@@ -182,12 +194,16 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     public Task PassOnAsync(CancellationToken stop) => new DemoWaiting(world, alice, bruno)
         .RunAsync(LegOf(_stops[^1], _stops[^1].Evse, MeasuredTrips + 1), stop);
 
-    /// <summary>Reserves the route's stops at two companies, on a day that is still free.</summary>
-    public async Task<string> ReserveWithoutAsync(DemoCompany absent, CancellationToken stop) =>
-        RequireConfirmed(await (absent == world.B ? alice : bruno).ReserveLegsAsync(
-            _stops.Where(each => each.Evse.Company != absent.Id)
-                .Select(each => LegOf(each, each.Evse, MeasuredTrips + 2)),
+    /// <summary>Reserves the route's stops at the running companies, on a day that is still free.
+    /// </summary>
+    public async Task<string> ReserveAtRunningAsync(CancellationToken stop)
+    {
+        int day = ++_lastDay;
+        return RequireConfirmed(await (world.B.IsUp ? bruno : alice).ReserveLegsAsync(
+            _stops.Where(each => world.Company(each.Evse.Company).IsUp)
+                .Select(each => LegOf(each, each.Evse, day)),
             stop));
+    }
 
     /// <summary>Has Alice ask for another company's charge point, and returns the answer.</summary>
     public Task<JsonElement> AskOnceMoreAsync(CancellationToken stop)
@@ -210,15 +226,17 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
                 world.Companies.Select(company => company.Control.StationsAsync(stop))),
             all => legs.All(leg => Acknowledged(all).Contains(leg)),
             stop);
-        world.Prove(Criterion.Exactly(
-            "stations-acknowledged",
-            legs.Count(leg => Acknowledged(stations).Contains(leg)),
-            legs.Length,
-            "windows",
-            world.Backends is null
-                ? "Each charging station acknowledges its reservation."
-                : $"The charging stations of {world.A.Name} and {world.B.Name} acknowledge their "
-                    + "reservations."));
+        world.Prove(
+            Criterion.Exactly(
+                "stations-acknowledged",
+                legs.Count(leg => Acknowledged(stations).Contains(leg)),
+                legs.Length,
+                "windows",
+                world.Backends is null
+                    ? "Each charging station acknowledges its reservation."
+                    : $"The charging stations of {world.A.Name} and {world.B.Name} acknowledge "
+                        + "their reservations."),
+            EvidenceLink.Trip(Id));
     }
 
     private static IEnumerable<string> Acknowledged(StationAnswer[][] stations) =>

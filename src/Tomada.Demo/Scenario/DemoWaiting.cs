@@ -41,7 +41,9 @@ internal sealed class DemoWaiting(DemoWorld world, DemoCar first, DemoCar second
             $"Alice reserves a stop in {town} three weeks ahead, and Bruno joins its waiting list. "
             + "When she cancels, the stop goes to him.");
         bool isSameStop = before.Evse == after.Evse && before.Window == after.Window;
-        world.Prove(isSameStop ? criterion : criterion with { Passed = false, IsAdvisory = false });
+        world.Prove(
+            isSameStop ? criterion : criterion with { Passed = false, IsAdvisory = false },
+            EvidenceLink.Trip(served).DecidedIn(servedMs));
     }
 
     /// <summary>Waits until the third company's ledger shows a trip's leg in a state.</summary>

@@ -1,8 +1,10 @@
+using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
+using Tomada.Node.Configuration;
 using Tomada.Primitives;
 using Tomada.Routing;
 using TripAnswer = Tomada.Api.Public.TripAnswer;
@@ -17,12 +19,23 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     /// <summary>How often a reservation is tried if a busy machine makes it time out.</summary>
     public const int AttemptsMax = 5;
 
-    /// <summary>How many of the three companies must agree on a block.</summary>
-    public const int Quorum = 2;
-
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan s_watchInterval = TimeSpan.FromMilliseconds(500);
+
+    // Their IDs continue the founders' in alphabetical order, which keeps each one's color.
+    private static readonly (string Id, string Name)[] s_newcomers =
+    [
+        ("br-ddd", "Dendê Elétrica"), ("br-eee", "Ema Eletropostos"), ("br-fff", "Frevo Energia"),
+        ("br-ggg", "Guará Recarga"), ("br-hhh", "Horizonte Volt"), ("br-iii", "Ipê Mobilidade"),
+        ("br-jjj", "Jangada Elétrica"),
+    ];
+
     private readonly List<Criterion> _criteria = [];
+
+    // The live page reads these two while the story replaces them.
+    private volatile ImmutableList<DemoCompany> _admitted = [];
+    private volatile ImmutableList<DemoCheck> _checks = [];
+    private DemoCompany? _candidate;
 
     public DemoOptions Options => options;
 
@@ -46,7 +59,7 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     public DemoBackends? Backends { get; set; }
 
     /// <summary>The companies whose charging stations connect to their node.</summary>
-    public IReadOnlyList<DemoCompany> StationOperators => options.Ocpi ? [A, B] : Companies;
+    public IReadOnlyList<DemoCompany> StationOperators => options.Ocpi ? [A, B] : Founders;
 
     public string Folder => folder;
 
@@ -63,12 +76,30 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
 
     public DemoCompany C { get; } = new(CompanyId.Parse("br-ccc"), "Caju Mobilidade", folder);
 
-    public IReadOnlyList<DemoCompany> Companies => [A, B, C];
+    /// <summary>The companies that create the network, and own its charging stations.</summary>
+    public IReadOnlyList<DemoCompany> Founders => [A, B, C];
+
+    /// <summary>The members of the network, in the order in which they joined.</summary>
+    public IReadOnlyList<DemoCompany> Companies => [A, B, C, .. _admitted];
+
+    /// <summary>The company that joins next.</summary>
+    public DemoCompany NextCompany => _candidate ??= new(
+        CompanyId.Parse(s_newcomers[_admitted.Count].Id),
+        s_newcomers[_admitted.Count].Name,
+        folder);
+
+    /// <summary>How many members must agree on a block.</summary>
+    public int Quorum => Consensus.Quorum.Votes(Companies.Count);
+
+    /// <summary>What a node needs to find the others.</summary>
+    public (NetworkConfig Config, MulticastConfig Multicast) Network { get; } = DrawNetwork();
 
     /// <summary>The companies whose nodes take part in decisions now.</summary>
     public IReadOnlyList<DemoCompany> Up => [.. Companies.Where(each => each.IsUp)];
 
     public IReadOnlyList<Criterion> Criteria => _criteria;
+
+    public IReadOnlyList<DemoCheck> Checks => _checks;
 
     public bool Passed => _criteria.TrueForAll(each => !each.FailsRun);
 
@@ -92,19 +123,30 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
 
     public DemoCompany Company(CompanyId id) => Companies.Single(each => each.Id == id);
 
+    /// <summary>Records that <see cref="NextCompany"/> has become a member.</summary>
+    public void Admit(DemoCompany company) =>
+        (_admitted, _candidate) = (_admitted.Add(company), null);
+
     /// <summary>Returns whether an OCPI backend operates the EVSE.</summary>
     public bool IsAtBackend(EvseId evse) => !StationOperators.Contains(Company(evse.Company));
 
     /// <summary>Lists the EVSEs of a company that no trip has asked for.</summary>
     public async Task<List<PlannerEvse>> UnusedEvsesAsync(DemoCompany cpo, CancellationToken stop)
     {
-        List<EvseId> used = await A.Public.Trips()
+        List<EvseId> used = await Up[0].Public.Trips()
             .SelectMany(trip => trip.Legs).Select(leg => leg.Evse).ToListAsync(stop);
         return
         [
             .. Data.SitesOf(cpo.Id).SelectMany(site => site.Evses)
                 .Where(evse => !used.Contains(evse.Id)),
         ];
+    }
+
+    private static (NetworkConfig, MulticastConfig) DrawNetwork()
+    {
+        (NetworkConfig network, MulticastConfig multicast) =
+            LoopbackNetwork.Draw("demo", DemoOptions.Founders, simulated: true);
+        return (network with { Name = "Tomada demo" }, multicast);
     }
 
     private static string MakeFolder(string name)
@@ -128,7 +170,7 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     public async Task EndAsync()
     {
         await Stations.DisposeAsync();
-        await Task.WhenAll(Companies.Select(company => company.DisposeAsync().AsTask()));
+        await Task.WhenAll(Started().Select(company => company.DisposeAsync().AsTask()));
         if (Backends is not null)
         {
             await Backends.DisposeAsync();
@@ -145,9 +187,10 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     }
 
     /// <summary>Records a result and prints it as a line of the story.</summary>
-    public void Prove(Criterion criterion)
+    public void Prove(Criterion criterion, EvidenceLink evidence)
     {
         Record(criterion);
+        _checks = _checks.Add(new DemoCheck(criterion, evidence));
         display.Check(criterion);
     }
 
@@ -245,9 +288,12 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     private void RequireRunning()
     {
         Stations.RequireRunning();
-        foreach (DemoCompany company in Companies)
+        foreach (DemoCompany company in Started())
         {
             company.RequireRunning();
         }
     }
+
+    private IEnumerable<DemoCompany> Started() =>
+        _candidate is { } candidate ? Companies.Union([candidate]) : Companies;
 }

@@ -59,7 +59,7 @@ public sealed class PlayRun
         [
             live.RunAsync(ending.Token),
             .. await Task.WhenAll(
-                _world.Companies.Select((each, i) => ComeAndGoAsync(each, i, ending.Token))),
+                _world.Founders.Select((each, i) => ComeAndGoAsync(each, i, ending.Token))),
         ];
         try
         {
