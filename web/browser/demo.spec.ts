@@ -11,6 +11,11 @@ import { expect as usualExpect, looksWellNow, test, useLanguage } from './test';
 const actionLimitMs = 150_000;
 const expect = usualExpect.configure({ timeout: actionLimitMs });
 
+const addedChecks = ['trip-without-leader', 'leader-caught-up', 'tampering-detected'];
+
+/** These results are only measurements, which the page does not list. */
+const measurements = ['first-block', 'consensus-p95', 'node-memory', 'total-time'];
+
 /** Programs look these results up in the file of --json. */
 const releasedChecks = [
   'discovery', 'handshake', 'genesis', 'first-block', 'stations-online', 'route-across-owners',
@@ -23,7 +28,10 @@ const releasedChecks = [
 
 const company = (page: Page, name: string) => page.getByRole('listitem', { name });
 const result = (page: Page) => page.getByRole('log').locator('p').first();
+const checks = (page: Page) => page.getByRole('region', { name: /^(Checks|Verificações)/ });
 const blocks = (page: Page) => page.getByRole('region', { name: /^Blocks/ }).getByRole('listitem');
+
+const priceIn = (text: string) => Number(/R\$([\d.]+)/.exec(text)?.[1]);
 
 async function press(page: Page, name: string, sentence: RegExp): Promise<void> {
   await button(page, name).click();
@@ -62,11 +70,54 @@ async function watchTraffic(page: Page): Promise<void> {
   const before = await car.boundingBox();
   await expect.poll(async () => (await car.boundingBox())?.y).not.toBe(before?.y);
   await expect(page.getByText('Paxos leader')).toHaveCount(1);
-  await expect(blocks(page).first()).toContainText(/Signed by\s*(Aratu|Baobá|Caju)/);
+  await expect(blocks(page).filter({ hasText: /routine blocks/ }).first()).toBeVisible();
+  await expect(page.getByRole('img', { name: /^Messias.+Caju Mobilidade: / })).toBeVisible();
+}
+
+async function readChecks(page: Page): Promise<void> {
+  const count = releasedChecks.length + addedChecks.length - measurements.length;
+  await expect(checks(page)).toContainText(`${count} of ${count} passed`);
+  await expect(checks(page)).toContainText(/median of [\d,]+\sms/);
+  await expect(checks(page).getByRole('img', { name: 'Passed' })).toHaveCount(count);
+
+  // The explorer has another origin, and so its own choice of language.
+  await useLanguage(page, 'pt-BR');
+  const trip = await openTab(page, checks(page).getByRole('link', { name: /^Uma transação reserva/ }));
+  await expect(trip.locator('html')).toHaveAttribute('lang', 'pt-BR');
+  await expect(trip.getByRole('main')).toContainText('Messias');
+  await trip.close();
+  await useLanguage(page, 'en');
+}
+
+async function race(page: Page): Promise<void> {
+  await press(page, 'Race for a charger', /Paxos put \w+ first, so \w+ lost that stop/);
+  await expect(page.getByRole('table', { name: 'The stops of both trips' }).getByRole('row'))
+    .toHaveText([/Reserved.+Reserved.+Reserved/, /Released.+Lost.+Released/]);
+  await expect(blocks(page).filter({ hasText: /a trip with 3 stops.+rejected/ }).first()).toBeAttached();
+}
+
+async function tamper(page: Page): Promise<void> {
+  await press(page, 'Tamper with a block', /the audit caught it/);
+  await expect(page.getByRole('log').getByRole('link')).toHaveText(/Block \d+ fails/);
+  await expect(page.getByRole('log').getByRole('listitem'))
+    .toHaveText([/hash in its signed header/, /gives the original price/, /checkpoint/]);
+  await looksWellNow(page, 'a forged block');
+}
+
+async function addCompany(page: Page): Promise<void> {
+  await press(page, 'Add a company', /Start the stopped companies/);
+  await press(page, 'Start Caju Mobilidade', /Caju Mobilidade is back/);
+  await expect(page.getByText('2 decide a block. 1 may fail, and 0 may lie.')).toBeVisible();
+  await press(page, 'Add a company', /Dendê Elétrica found the network.+voted for block \d+/);
+  await expect(page.getByText('3 decide a block. 1 may fail, and 1 may lie.')).toBeVisible();
+
+  // Now nothing is decided without the new company's vote.
+  await press(page, 'Stop Baobá Recarga', /the other 3 are a quorum/);
+  await expect(blocks(page).getByRole('img', { name: /^Signed by .+Dendê/ }).first()).toBeVisible();
 }
 
 async function useChargers(page: Page): Promise<void> {
-  await press(page, 'Race for a charger', /Paxos put \w+ first, so \w+ was rejected/);
+  await race(page);
   await press(page, 'Break a charger', /reported a fault over MQTT, so .+ moved/);
   const [, town = '?'] = /in (.+) reported/.exec(await result(page).innerText()) ?? [];
   await expect(page.getByRole('img', { name: new RegExp(`^${town}.+Out of order`) })).toBeVisible();
@@ -85,9 +136,14 @@ async function driveToReceipt(page: Page): Promise<void> {
   await review(app);
   await button(app, /^Reserve \d/).click();
   await expect(page.getByText('You have arrived.')).toBeVisible();
+  const quoted = priceIn(await app.locator('dt:text("Estimate") + dd').first().innerText());
   await button(app, 'Start charging').click();
   await expect(app.getByText('Cost so far')).toBeVisible();
-  await app.getByRole('list', { name: 'Stops' }).getByRole('link', { name: /receipt/i }).click();
+  const receipt = app.getByRole('list', { name: 'Stops' }).getByRole('link', { name: /receipt/i });
+
+  // The plan gives her battery levels in steps of 0.1%.
+  expect(Math.abs(priceIn(await receipt.locator('..').innerText()) - quoted)).toBeLessThan(0.3);
+  await receipt.click();
   await expect(heading(app, 'Receipt')).toBeVisible();
   await expect(app.getByRole('main')).toContainText(/R\$[1-9]\d*\.\d\d/);
 
@@ -114,11 +170,12 @@ async function issueInvoices(page: Page): Promise<void> {
 
 async function stopAndStart(page: Page): Promise<void> {
   // The page has read its blocks from this company so far.
-  await press(page, 'Stop Aratu Energia', /Aratu Energia is down, but the other two are a quorum/);
+  await press(page, 'Stop Aratu Energia', /Aratu Energia is down, but the other 2 are a quorum/);
   await expect(company(page, 'Aratu Energia')).toContainText('Stopped');
-  await expect(blocks(page).first()).toContainText(/Signed by\s*Baobá Recarga\s*Caju Mobilidade/);
-  await press(page, 'Stop Caju Mobilidade', /Paxos needs two of the three/);
-  await press(page, 'Stop Baobá Recarga', /The last node keeps running/);
+  await expect(blocks(page).getByRole('img').first())
+    .toHaveAccessibleName('Signed by Baobá Recarga, Caju Mobilidade');
+  await press(page, 'Stop Caju Mobilidade', /Too few companies are running/);
+  await press(page, 'Stop Baobá Recarga', /One of the first three companies keeps running/);
   await press(page, 'Start Aratu Energia', /Aratu Energia is back.+at block \d+/);
 }
 
@@ -148,16 +205,19 @@ test('a visitor watches the demo, presses every button, and finishes her jobs', 
     await page.goto(link);
     await expect(button(page, 'Skip ahead')).toBeDisabled();
     await expect(page.getByRole('img', { name: /^Alice: / })).toBeVisible();
+    await expect(checks(page)).toContainText('The nodes find each other by multicast');
 
     await printed('The network stays up');
     const { passed, results } =
       JSON.parse(await readFile(file, 'utf8')) as { passed: boolean; results: { id: string }[] };
     expect(passed, lines.join('\n')).toBe(true);
     expect(results.map(({ id }) => id).sort())
-      .toEqual([...releasedChecks, 'trip-without-leader', 'leader-caught-up'].sort());
+      .toEqual([...releasedChecks, ...addedChecks].sort());
 
+    await test.step('the checks link to their evidence', () => readChecks(page));
     await test.step('cars drive', () => watchTraffic(page));
     await test.step('a race and a fault', () => useChargers(page));
+    await test.step('a forged block', () => tamper(page));
     await test.step('skip ahead', async () => {
       const before = Date.parse((await clockOf(page, link)).now);
       await press(page, 'Skip ahead', /over two hours have passed/);
@@ -166,6 +226,7 @@ test('a visitor watches the demo, presses every button, and finishes her jobs', 
     await test.step('a driver gets her receipt', () => driveToReceipt(page));
     await test.step('staff issue invoices', () => issueInvoices(page));
     await test.step('companies stop and start', () => stopAndStart(page));
+    await test.step('a company joins', () => addCompany(page));
     expect(links()).toEqual([link]);
 
     await page.goto('about:blank');

@@ -1,22 +1,30 @@
 <script lang="ts">
   import FastForward from '@lucide/svelte/icons/fast-forward';
+  import FilePen from '@lucide/svelte/icons/file-pen-line';
   import Flag from '@lucide/svelte/icons/flag';
+  import Plus from '@lucide/svelte/icons/plus';
   import Scale from '@lucide/svelte/icons/scale';
   import ZapOff from '@lucide/svelte/icons/zap-off';
   import { t } from './demo.texts';
+  import Forgery from './Forgery.svelte';
+  import Race from './Race.svelte';
   import type { Result } from './state';
 
   interface Props {
     busy: string | null;
     results: Result[];
     isLocked: boolean;
+    /** Whether the network has as many companies as the demo offers. */
+    isFull: boolean;
     act: (name: string) => Promise<void>;
   }
-  const { busy, results, isLocked, act }: Props = $props();
+  const { busy, results, isLocked, isFull, act }: Props = $props();
 
   const buttons = [
-    ['break', ZapOff], ['race', Flag], ['skip', FastForward], ['close', Scale],
+    ['race', Flag], ['break', ZapOff], ['tamper', FilePen], ['add', Plus], ['skip', FastForward],
+    ['close', Scale],
   ] as const;
+  const warnings = ['failed', 'noQuorum', 'needsAll'];
   const progress = $derived(`busy.${busy?.split('/')[0] ?? ''}`);
 </script>
 
@@ -24,7 +32,12 @@
   <h2>{$t('actions')}</h2>
   <div class="buttons">
     {#each buttons as [name, Icon] (name)}
-      <button type="button" class="button" disabled={isLocked} onclick={() => act(name)}>
+      <button
+        type="button"
+        class="button"
+        disabled={isLocked || (name === 'add' && isFull)}
+        onclick={() => act(name)}
+      >
         <Icon aria-hidden="true" />{$t(`action.${name}`)}
       </button>
     {/each}
@@ -35,9 +48,12 @@
     {:else if results.length === 0}
       <p class="soft">{$t('hint')}</p>
     {/if}
-    {#each busy === null ? results : results.slice(0, 1) as { id, code, values }, i (id)}
-      {@const tone = code === 'failed' || code === 'noQuorum' ? 'bad' : 'good'}
-      <p class={i === 0 && busy === null ? ['note', tone] : 'soft'}>{$t(`result.${code}`, values)}</p>
+    {#each busy === null ? results : results.slice(0, 1) as { id, code, values, race, forgery }, i (id)}
+      {@const tone = warnings.includes(code) ? 'bad' : 'good'}
+      {@const isNewest = i === 0 && busy === null}
+      <p class={isNewest ? ['note', tone] : 'soft'}>{$t(`result.${code}`, values)}</p>
+      {#if isNewest && race}<Race trips={race} />{/if}
+      {#if isNewest && forgery}<Forgery {forgery} />{/if}
     {/each}
   </div>
 </section>
@@ -52,6 +68,7 @@
   button {
     gap: 0.3rem;
     padding-inline: 0.3rem;
+    font-size: 0.9rem;
   }
 
   .results {

@@ -2,20 +2,24 @@
   import Smartphone from '@lucide/svelte/icons/smartphone';
   import { onMount } from 'svelte';
   import { readCompanies } from '../explorer/src/load.svelte';
-  import LiveBlocks from '../explorer/src/parts/LiveBlocks.svelte';
   import { live, names } from '../explorer/src/world';
   import { integer } from '../shared/format';
   import { HttpError } from '../shared/http';
   import { language, when } from '../shared/reader';
   import { resource } from '../shared/resource.svelte';
+  import Badge from '../shared/ui/Badge.svelte';
   import Shell from '../shared/ui/Shell.svelte';
   import Actions from './Actions.svelte';
+  import Chain from './Chain.svelte';
+  import Checks from './Checks.svelte';
   import Companies from './Companies.svelte';
   import Debts from './Debts.svelte';
   import { t } from './demo.texts';
   import LiveMap from './LiveMap.svelte';
-  import { addressOf, pollMs, readState, startAction, type State } from './state';
+  import { appAddress, explorerAddress, pollMs, readState, startAction, type State } from './state';
   import Trips from './Trips.svelte';
+
+  const founders = 3;
 
   // A hidden tab reads nothing, which lets the demo rest.
   const loaded = resource(readState, pollMs);
@@ -26,8 +30,9 @@
   });
 
   const connections = $derived($live.connections);
+  const members = $derived($live.network?.members.length ?? 0);
   $effect(() => {
-    if (connections > 0) {
+    if (connections > 0 && members > 0) {
       // A failure means that the node is gone, so another connection follows.
       readCompanies().then(({ items }) => names.renew(items), () => {});
     }
@@ -53,11 +58,19 @@
 
 <div class="demo">
   <Shell name="Tomada" subtitle={$t('subtitle')} title={$t('subtitle')} layout="top" nav={[]}>
-    {#snippet tools()}<a href="/" target="_blank">{$t('open.explorer')}</a>{/snippet}
+    {#snippet tools()}
+      <a href={explorerAddress([], $language)} target="_blank">{$t('open.explorer')}</a>
+    {/snippet}
 
     <div class="intro">
       <div>
-        <h1>{$t('title')}</h1>
+        <div class="row">
+          <h1>{$t('title', { n: demo?.quorum.members ?? founders })}</h1>
+          {#if demo}
+            {@const { votes, mayFail, mayLie } = demo.quorum}
+            <Badge text={$t('quorum', { votes, mayFail, mayLie })} />
+          {/if}
+        </div>
         {#if loaded.error !== null}
           {@const isRejected = loaded.error instanceof HttpError && loaded.error.status === 403}
           <p class="bad" role="alert">{$t(isRejected ? 'error.key' : 'error.ended')}</p>
@@ -68,7 +81,7 @@
         {/if}
       </div>
       {#if demo?.mode !== 'Story' && demo?.companies[0]?.node === 'up'}
-        <a class="button primary" href={addressOf('driver')} target="_blank">
+        <a class="button primary" href={appAddress('driver', $language)} target="_blank">
           <Smartphone aria-hidden="true" />{$t('open.driver')}
         </a>
       {:else}
@@ -80,6 +93,7 @@
 
     {#if demo}
       <Companies companies={demo.companies} {isLocked} {act} />
+      <Chain />
       <div class="columns">
         <LiveMap
           towns={demo.towns}
@@ -90,15 +104,12 @@
           })}
         />
         <div class="stack">
-          <Actions {busy} results={demo.results} {isLocked} {act} />
+          <Actions {busy} results={demo.results} isFull={demo.quorum.isFull} {isLocked} {act} />
           <Debts money={demo.money} />
         </div>
-        <section class="card blocks" aria-label={$t('blocks')}>
-          <h2>{$t('blocks')}</h2>
-          <LiveBlocks count={5} explorer="/" />
-        </section>
-        <Trips cars={demo.cars} />
+        <Checks checks={demo.checks} decisions={demo.decisions} isRunning={demo.mode === 'Story'} />
       </div>
+      <Trips cars={demo.cars} />
     {/if}
   </Shell>
 </div>
@@ -119,6 +130,10 @@
     flex: 1 1 20rem;
   }
 
+  .intro :global(.badge) {
+    white-space: normal;
+  }
+
   .columns {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
@@ -137,17 +152,7 @@
 
   @media (min-width: 1100px) {
     .columns {
-      grid-template-columns: minmax(0, 1.35fr) minmax(0, 1.1fr) minmax(0, 1fr);
-      grid-template-rows: auto 1fr;
-    }
-
-    /* The blocks differ in height, and must not resize the map. */
-    .blocks {
-      grid-row: span 2;
-    }
-
-    .columns > :global(:last-child) {
-      grid-column: span 2;
+      grid-template-columns: minmax(0, 1.2fr) minmax(0, 1.1fr) minmax(0, 1fr);
     }
   }
 </style>

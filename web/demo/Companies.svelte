@@ -4,7 +4,7 @@
   import { language } from '../shared/reader';
   import Badge from '../shared/ui/Badge.svelte';
   import { t } from './demo.texts';
-  import { addressOf, type Member } from './state';
+  import { appAddress, type Member } from './state';
 
   interface Props {
     companies: Member[];
@@ -16,7 +16,7 @@
   const tones = { up: 'calm', starting: 'wait', down: 'bad' } as const;
 </script>
 
-<ul class="grid" aria-label={$t('companies')}>
+<ul class="grid" class:many={companies.length > 3} aria-label={$t('companies')}>
   {#each companies as { id, name, node, isLeader, height, stateRoot } (id)}
     {@const verb = node === 'up' ? 'stop' : 'start'}
     <li class="card" class:leader={isLeader} class:down={node === 'down'} aria-label={name}>
@@ -27,7 +27,7 @@
         </p>
         <p class="row soft details">
           {#if node === 'up'}
-            <a href={addressOf(`staff/${id}`)} target="_blank">{$t('open.staff')}</a>
+            <a href={appAddress(`staff/${id}`, $language)} target="_blank">{$t('open.staff')}</a>
           {/if}
           {#if height !== null && stateRoot !== null}
             {$t('head', { height: integer(height, $language), root: stateRoot.slice(0, 6) })}
@@ -48,8 +48,23 @@
 
 <style>
   ul {
+    --column: 20rem;
     margin: 0;
     padding: 0;
+  }
+
+  .many {
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, var(--column)), 1fr));
+    gap: 0.5rem;
+    font-size: 0.86rem;
+  }
+
+  .many li {
+    padding: 0.4rem 0.6rem;
+  }
+
+  .many .row {
+    gap: 0 0.5rem;
   }
 
   li {

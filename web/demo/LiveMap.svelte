@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { signs } from '../explorer/src/sites';
+  import Company from '../explorer/src/parts/Company.svelte';
   import { nameOf } from '../explorer/src/world';
   import type { Bounds } from '../shared/map/geo';
   import MapView from '../shared/map/Map.svelte';
   import Pin from '../shared/map/Pin.svelte';
-  import Sign from '../shared/map/Sign.svelte';
   import type { MapLine } from '../shared/map/things';
   import { track } from '../shared/track';
   import CarPin from './CarPin.svelte';
+  import ChargerSign, { type Status } from './ChargerSign.svelte';
   import { t } from './demo.texts';
   import type { Car, Town } from './state';
 
@@ -22,15 +22,18 @@
 
   /** From Salvador to Recife. */
   const region: Bounds = { south: -12.8, west: -38.8, north: -8.3, east: -34.7 };
-  const legend = ['AVAILABLE', 'RESERVED', 'CHARGING', 'OUTOFORDER', 'UNKNOWN'] as const;
-  type Status = (typeof legend)[number];
-  const similar: Partial<Record<string, Status>> = { BLOCKED: 'CHARGING', INOPERATIVE: 'OUTOFORDER' };
+  const legend = ['RESERVED', 'CHARGING', 'OUTOFORDER', 'UNKNOWN'] as const;
+  const similar: Partial<Record<string, Status>> = {
+    AVAILABLE: 'AVAILABLE', BLOCKED: 'CHARGING', INOPERATIVE: 'OUTOFORDER',
+  };
 
   const shownAs = (status: string): Status =>
     legend.find((each) => each === status) ?? similar[status] ?? 'UNKNOWN';
 
   const describe = ({ name, chargers }: Town): string => [name, ...chargers.map(
     ({ company, status }) => `${$nameOf(company)}: ${$t(`status.${shownAs(status)}`)}`)].join('\n');
+
+  const owners = $derived(new Set(towns.flatMap(({ chargers }) => chargers.map((each) => each.company))));
 
   // The routes are drawn again only when a trip begins, and not for each new position.
   const trips = $derived(cars.map(({ trip }) => trip).join());
@@ -47,7 +50,9 @@
         {#each towns as town (town.name)}
           <Pin {map} at={town.at} layer={town.name === visitorTown ? 2 : 0}>
             <span class="town" role="img" aria-label={describe(town)} title={describe(town)}>
-              {#each town.chargers as { status }, i (i)}<Sign {...signs[shownAs(status)]} />{/each}
+              {#each town.chargers as { company, status }, i (i)}
+                <ChargerSign {company} status={shownAs(status)} />
+              {/each}
               {#if town.name === visitorTown}<strong>{$t('you')}</strong>{/if}
             </span>
           </Pin>
@@ -57,11 +62,14 @@
     </MapView>
     <p class="clock" role="timer">{clock}</p>
   </div>
-  <p class="legend soft">
-    {#each legend as status (status)}
-      <span><Sign {...signs[status]} />{$t(`status.${status}`)}</span>
-    {/each}
-  </p>
+  <div class="legend soft">
+    <p>{$t('legend.available')} {#each owners as id (id)}<Company {id} />{/each}</p>
+    <p>
+      {#each legend as status (status)}
+        <span><ChargerSign company="" {status} />{$t(`status.${status}`)}</span>
+      {/each}
+    </p>
+  </div>
 </div>
 
 <style>
@@ -74,7 +82,7 @@
 
   .map {
     position: relative;
-    min-height: 35rem;
+    min-height: 33rem;
   }
 
   .map :global(.tomada-map .route) {
@@ -112,13 +120,7 @@
     padding: 0 3px;
   }
 
-  .town :global(svg),
-  .legend :global(svg) {
-    width: 13px;
-    height: 13px;
-  }
-
-  .legend,
+  .legend p,
   .legend span {
     display: flex;
     flex-wrap: wrap;
@@ -126,8 +128,11 @@
     gap: 0.2rem;
   }
 
-  .legend {
+  .legend p {
     column-gap: 0.8rem;
+  }
+
+  .legend {
     padding: 0.45rem 0.8rem;
     font-size: 0.78rem;
   }

@@ -1,8 +1,8 @@
 <script lang="ts">
   import Company from '../explorer/src/parts/Company.svelte';
-  import { link } from '../shared/router';
+  import { language } from '../shared/reader';
   import { t } from './demo.texts';
-  import type { Car } from './state';
+  import { explorerAddress, type Car } from './state';
 
   const { cars }: { cars: Car[] } = $props();
 </script>
@@ -13,7 +13,7 @@
     {#each cars as car (car.driver)}
       <div>
         <p class="row"><strong>{car.driver}</strong> <span class="soft"><Company id={car.company} /></span></p>
-        <a href="/{link(['trips', car.trip])}" target="_blank">{car.from} → {car.to}</a>
+        <a href={explorerAddress(['trips', car.trip], $language)} target="_blank">{car.from} → {car.to}</a>
         <p class="soft">
           <meter aria-label={$t('battery')} max="1000" low="200" optimum="1000" value={car.socPermille}></meter>
           {$t(`car.${car.activity}`, { town: car.town })}

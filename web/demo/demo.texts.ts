@@ -2,7 +2,11 @@ import { texts } from '../shared/texts';
 
 export const t = texts({
   subtitle: ['Live demo', 'Demonstração ao vivo'],
-  title: ['Three charging companies, one ledger', 'Três empresas de recarga, um só registro'],
+  title: ['{n} charging companies, one blockchain', '{n} empresas de recarga, uma só blockchain'],
+  quorum: [
+    '{votes} decide a block. {mayFail} may fail, and {mayLie} may lie.',
+    '{votes} decidem um bloco. {mayFail|# pode|# podem} falhar, e {mayLie|# pode|# podem} mentir.',
+  ],
   loading: ['Loading…', 'Carregando…'],
   'error.key': [
     'This link is incomplete or out of date. Open the one that the demo printed in the terminal.',
@@ -44,8 +48,8 @@ export const t = texts({
     'Você chegou. Toque em Iniciar recarga no app do motorista, e a demonstração conecta seu carro.',
   ],
   'mode.Charging': [
-    'Your car charges up to its reserved maximum, unless you stop it. The driver app then shows your receipt.',
-    'Seu carro carrega até o máximo reservado, a menos que você pare antes. Depois, o app mostra o recibo.',
+    'Your car is charging. The driver app then shows your receipt.',
+    'Seu carro está carregando. Depois, o app do motorista mostra o recibo.',
   ],
 
   companies: ['Companies', 'Empresas'],
@@ -58,13 +62,15 @@ export const t = texts({
   actions: ['Try it', 'Experimente'],
   results: ['Results', 'Resultados'],
   hint: [
-    'The companies take turns as the leader. Stop any of them, and watch the other two carry on.',
-    'As empresas se revezam na liderança. Pare qualquer uma e veja as outras duas continuarem.',
+    'The companies take turns as the leader. Stop any of them, and watch the others carry on.',
+    'As empresas se revezam na liderança. Pare qualquer uma e veja as outras continuarem.',
   ],
   'action.stop': ['Stop', 'Parar'],
   'action.start': ['Start', 'Iniciar'],
   'action.break': ['Break a charger', 'Quebrar um carregador'],
   'action.race': ['Race for a charger', 'Disputar um carregador'],
+  'action.tamper': ['Tamper with a block', 'Adulterar um bloco'],
+  'action.add': ['Add a company', 'Adicionar uma empresa'],
   'action.skip': ['Skip ahead', 'Avançar o tempo'],
   'action.close': ['Close the period', 'Fechar o período'],
   'busy.stop': ['Stopping the node…', 'Parando o nó…'],
@@ -74,23 +80,28 @@ export const t = texts({
     'Um carregador reservado falha. A operadora espera dez segundos para ver se ele se recupera…',
   ],
   'busy.race': ['Two drivers are reserving…', 'Dois motoristas estão reservando…'],
+  'busy.tamper': ['An auditor is checking the changed copy…', 'Um auditor está verificando a cópia alterada…'],
+  'busy.add': [
+    'A new node is starting, and the members are voting on it…',
+    'Um novo nó está iniciando, e os membros estão votando a sua entrada…',
+  ],
   'busy.skip': ['Skipping ahead…', 'Avançando o tempo…'],
   'busy.close': ['Closing the period…', 'Fechando o período…'],
   'result.stopped': [
-    '{company} is down, but the other two are a quorum and have just confirmed {driver}’s reservation in {town}.',
-    '{company} caiu, mas as outras duas formam quórum e acabam de confirmar a reserva de {driver} em {town}.',
+    '{company} is down, but the other {n} are a quorum and have just confirmed {driver}’s reservation in {town}.',
+    '{company} caiu, mas as outras {n} formam quórum e acabam de confirmar a reserva de {driver} em {town}.',
   ],
   'result.started': [
     '{company} is back, has fetched what it missed, and has the network’s state at block {height}.',
     '{company} voltou, buscou o que perdeu e tem o mesmo estado da rede no bloco {height}.',
   ],
   'result.noQuorum': [
-    'Paxos needs two of the three companies, so nothing is decided until you start one again.',
-    'O Paxos precisa de duas das três empresas, então nada é decidido até você iniciar uma delas.',
+    'Too few companies are running for a quorum, so nothing is decided until you start more.',
+    'Há poucas empresas ativas para formar quórum, então nada é decidido até você iniciar outras.',
   ],
   'result.lastNode': [
-    'The last node keeps running, because this page reads from it.',
-    'O último nó continua ativo, porque esta página lê os dados dele.',
+    'One of the first three companies keeps running, because this page reads from it.',
+    'Uma das três primeiras empresas continua ativa, porque esta página lê os dados dela.',
   ],
   'result.moved': [
     'A charger in {town} reported a fault over MQTT, so {operator} moved {driver}’s reservation to another one there.',
@@ -101,8 +112,8 @@ export const t = texts({
     'Um carregador em {town} informou uma falha por MQTT, e {operator} não tem outro equivalente livre, então deve uma multa pela reserva de {driver}.',
   ],
   'result.race': [
-    'Drivers of two companies asked for the same charger in {town} at once, and Paxos put {driver} first, so {loser} was rejected.',
-    'Motoristas de duas empresas pediram o mesmo carregador em {town} ao mesmo tempo, e o Paxos colocou {driver} na frente, então o pedido de {loser} foi recusado.',
+    'Two trips needed the same charger in {town}. Paxos put {driver} first, so {loser} lost that stop, and with it the other two.',
+    'Duas viagens precisavam do mesmo carregador em {town}. O Paxos colocou {driver} na frente, então {loser} perdeu essa parada e, com ela, as outras duas.',
   ],
   'result.noCharger': [
     'No charger could be reserved just now, so try again in a moment.',
@@ -124,11 +135,48 @@ export const t = texts({
     'Period {period} is closed, and no company has to pay for it.',
     'O período {period} foi fechado, e nenhuma empresa tem valor a pagar por ele.',
   ],
+  'result.tampered': [
+    'The price of a charge was doubled in an auditor’s copy of the blockchain, and the audit caught it. The companies’ copies are unchanged.',
+    'O preço de uma recarga foi dobrado na cópia da blockchain de um auditor, e a auditoria detectou a fraude. As cópias das empresas não mudaram.',
+  ],
+  'result.noCdr': [
+    'No charge has been billed yet, so there is no amount to change.',
+    'Nenhuma recarga foi cobrada ainda, então não há valor a alterar.',
+  ],
+  'result.added': [
+    '{company} found the network by multicast, was admitted by vote, caught up, and has voted for block {height}.',
+    '{company} encontrou a rede por multicast, foi admitida por votação, atualizou-se e votou no bloco {height}.',
+  ],
+  'result.needsAll': [
+    'Start the stopped companies before you add one.',
+    'Inicie as empresas paradas antes de adicionar outra.',
+  ],
+  'result.full': ['The demo has no more companies to add.', 'A demonstração não tem mais empresas a adicionar.'],
   'result.failed': [
     'The action did not finish, and the terminal shows why.',
     'A ação não foi concluída, e o terminal mostra o motivo.',
   ],
 
+  race: ['The stops of both trips', 'As paradas das duas viagens'],
+  'stop.reserved': ['Reserved', 'Reservada'],
+  'stop.taken': ['Lost', 'Perdida'],
+  'stop.released': ['Released', 'Liberada'],
+
+  'forgery.block': ['Block {height} fails', 'O bloco {height} é rejeitado'],
+  'reason.Chain': [
+    'Its entries no longer match the hash in its signed header.',
+    'Suas entradas não correspondem mais ao hash do cabeçalho assinado.',
+  ],
+  'reason.Rules': [
+    'Replaying the block gives the original price.',
+    'Ao reexecutar o bloco, o resultado é o preço original.',
+  ],
+  'reason.Log': [
+    'The copy no longer matches the checkpoint that the companies signed.',
+    'A cópia não corresponde mais ao checkpoint que as empresas assinaram.',
+  ],
+
+  'legend.available': ['Available:', 'Disponível:'],
   map: ['Map of the cars and chargers', 'Mapa dos carros e carregadores'],
   you: ['Your stop', 'Sua parada'],
   'status.AVAILABLE': ['Available', 'Disponível'],
@@ -145,6 +193,15 @@ export const t = texts({
   battery: ['Battery', 'Bateria'],
 
   blocks: ['Blocks decided by Paxos', 'Blocos decididos pelo Paxos'],
+  'blocks.about': [
+    'Newest first. Each holds the hash of the one before it, and the marks show who signed it.',
+    'Do mais novo ao mais antigo. Cada um guarda o hash do anterior, e as marcas mostram quem o assinou.',
+  ],
+  'blocks.routine': ['{n|# routine block|# routine blocks}', '{n|# bloco de rotina|# blocos de rotina}'],
+  'blocks.rejected': ['Request rejected', 'Pedido recusado'],
+  'blocks.previous': ['Hash of the previous block: {hash}', 'Hash do bloco anterior: {hash}'],
+  signers: ['Signed by {signers}', 'Assinado por {signers}'],
+
   debts: ['Who owes whom', 'Quem deve a quem'],
   'debts.open': ['Period {period} so far, after netting', 'Período {period} até agora, após a compensação'],
   'debts.closed': ['Period {period}, closed and due', 'Período {period}, fechado e a pagar'],

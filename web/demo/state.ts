@@ -1,6 +1,9 @@
 // The routes of the demo's process. LiveState.cs describes these types.
+import type { Language } from '../shared/format';
 import { queryOf, request, send } from '../shared/http';
+import { withLanguage } from '../shared/languageLink';
 import type { Position } from '../shared/map/geo';
+import { link } from '../shared/router';
 
 export type Mode = 'Story' | 'Resting' | 'Watching' | 'Skipping' | 'Planning' | 'Approaching'
   | 'Waiting' | 'Charging';
@@ -38,11 +41,54 @@ export interface Money {
   debts: { period: number; from: string; to: string; amount: number; currency: string }[];
 }
 
+export interface Evidence {
+  page: string[];
+  decisionMs: number | null;
+}
+
+export interface Check {
+  id: string;
+  passed: boolean;
+  measured: number;
+  evidence: Evidence;
+}
+
+export interface Decisions {
+  count: number;
+  medianMs: number;
+  p95Ms: number;
+}
+
+export interface Quorum {
+  members: number;
+  votes: number;
+  mayFail: number;
+  mayLie: number;
+  isFull: boolean;
+}
+
+export interface RaceTrip {
+  driver: string;
+  evidence: Evidence;
+  stops: { town: string; company: string; state: 'reserved' | 'taken' | 'released' }[];
+}
+
+export interface Forgery {
+  height: number;
+  original: number;
+  forged: number;
+  currency: string;
+  reasons: string[];
+}
+
 export interface Result {
   id: number;
   code: 'stopped' | 'started' | 'noQuorum' | 'lastNode' | 'moved' | 'broken' | 'race' | 'noCharger'
-    | 'skipped' | 'atStop' | 'closed' | 'closedEven' | 'failed';
+    | 'skipped' | 'atStop' | 'closed' | 'closedEven' | 'tampered' | 'noCdr' | 'added' | 'needsAll'
+    | 'full' | 'failed';
   values: Record<string, string>;
+  race: RaceTrip[] | null;
+  forgery: Forgery | null;
 }
 
 export interface State {
@@ -56,13 +102,23 @@ export interface State {
   visitorTown: string | null;
   money: Money | null;
   results: Result[];
+  checks: Check[];
+  decisions: Decisions | null;
+  quorum: Quorum;
 }
 
 export const pollMs = 1_000;
 
 /** Returns the address of a route, with the key from this page's link. */
-export const addressOf = (path: string): string =>
+const addressOf = (path: string): string =>
   `/demo/${path}${queryOf({ key: new URLSearchParams(location.search).get('key') })}`;
+
+/** Returns the address of the driver app or a staff app, which opens in the page's language. */
+export const appAddress = (path: string, language: Language): string =>
+  withLanguage(addressOf(path), language);
+
+export const explorerAddress = (page: (string | number)[], language: Language): string =>
+  withLanguage(`/${link(page)}`, language);
 
 export const readState = (signal: AbortSignal): Promise<State> =>
   request(addressOf('state'), { signal });

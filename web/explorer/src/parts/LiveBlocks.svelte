@@ -10,12 +10,7 @@
   import Company from './Company.svelte';
   import Time from './Time.svelte';
 
-  interface Props {
-    count: number;
-    /** The explorer's URL, for use on another page. Blocks then open in a new tab. */
-    explorer?: string;
-  }
-  const { count, explorer = '' }: Props = $props();
+  const { count }: { count: number } = $props();
 
   const signersMax = 3;
   const feed = $derived(
@@ -46,8 +41,7 @@
         <li class:refused={transaction && isRefused(transaction)}>
           <div class="row spread">
             <a
-              href={explorer + link(['blocks', block.height])}
-              target={explorer ? '_blank' : undefined}
+              href={link(['blocks', block.height])}
               title={sentence}
             >{$t('block.title', { height: integer(block.height, $language) })}</a>
             <span class="soft"><Time value={block.time} form="hour" /></span>

@@ -25,8 +25,8 @@ function interestOfKind(kind: string): number {
   return place >= 0 ? notable.length - place : -1 - routine.indexOf(kind);
 }
 
-/** Returns -Infinity for an entry that has no sentence, such as the block header. */
-function interestOf({ transaction, effects: ofRules }: Entry): number {
+/** Lists the kinds of an entry's transaction and effects that have a sentence. */
+export function kindsOf({ transaction, effects: ofRules }: Entry): string[] {
   const kinds = (transaction?.effects ?? ofRules)
     .map(({ kind }) => kind).filter((kind) => Object.hasOwn(effects, kind));
   if (transaction) {
@@ -34,8 +34,11 @@ function interestOf({ transaction, effects: ofRules }: Entry): number {
     const isLostTrip = transaction.kind === 'ProposeTrip' && isRefused(transaction);
     kinds.push(isLostTrip ? 'TripRefused' : transaction.kind);
   }
-  return Math.max(...kinds.map(interestOfKind));
+  return kinds;
 }
+
+/** Returns -Infinity for an entry that has no sentence, such as the block header. */
+const interestOf = (entry: Entry): number => Math.max(...kindsOf(entry).map(interestOfKind));
 
 /** Picks a block's most interesting entry, or null if no entry has a sentence. */
 export function headlineOf(log: readonly Entry[]): Headline | null {

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import Check from '@lucide/svelte/icons/check';
+  import X from '@lucide/svelte/icons/x';
+  import { integer } from '../shared/format';
+  import { language } from '../shared/reader';
+  import { t } from './checks.texts';
+  import { explorerAddress, type Check as Checked, type Decisions } from './state';
+
+  interface Props {
+    checks: Checked[];
+    decisions: Decisions | null;
+    isRunning: boolean;
+  }
+  const { checks, decisions, isRunning }: Props = $props();
+
+  const passed = $derived(checks.filter((each) => each.passed).length);
+  const time = (ms: number) => `${integer(Math.round(ms), $language)}\u00a0ms`;
+</script>
+
+<section class="card" aria-label={$t('checks')}>
+  <h2 class="row spread">
+    {$t('checks')}
+    <span class="soft">{$t(isRunning ? 'running' : 'passed', { passed, all: checks.length })}</span>
+  </h2>
+  {#if decisions}
+    <p class="soft">
+      {$t('decisions', {
+        n: decisions.count, median: time(decisions.medianMs), p95: time(decisions.p95Ms),
+      })}
+    </p>
+  {/if}
+  <ol>
+    {#each checks as { id, passed, measured, evidence } (id)}
+      {@const key = `check.${id}`}
+      {@const Icon = passed ? Check : X}
+      <li class:bad={!passed}>
+        <Icon role="img" aria-label={$t(passed ? 'mark.passed' : 'mark.failed')} />
+        <a href={explorerAddress(evidence.page, $language)} target="_blank">
+          {t.has(key) ? $t(key, { n: measured }) : id}
+        </a>
+        {#if evidence.decisionMs !== null}
+          <span class="soft number" title={$t('took')}>{time(evidence.decisionMs)}</span>
+        {/if}
+      </li>
+    {/each}
+  </ol>
+</section>
+
+<style>
+  h2 span,
+  p,
+  ol {
+    font-size: 0.82rem;
+    font-weight: 400;
+  }
+
+  ol {
+    margin: 0.4rem 0 0;
+    padding: 0;
+    line-height: 1.3;
+  }
+
+  li {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    gap: 0.35rem;
+    padding-block: 0.13rem;
+  }
+
+  li :global(svg) {
+    width: 15px;
+    height: 15px;
+    stroke-width: 3;
+  }
+
+  li:not(.bad) :global(svg) {
+    color: var(--accent);
+  }
+</style>
