@@ -45,21 +45,8 @@ internal static class DemoCommand
         };
         kill.AcceptOnlyFromAmong("C");
         Option<FileInfo?> json = new("--json") { Description = JsonHelp };
-        Option<int> factor = Ranges.Between(
-            DemoOptions.ClockFactorMin, LedgerLimits.ClockFactorMax, new Option<int>("--factor")
-            {
-                Description = "Speed of the ledger clock during the drive, as a multiple of real "
-                    + "time; 60 to 7,200. With --once, the default is 3,600.",
-                DefaultValueFactory = _ => DemoOptions.DefaultClockFactor,
-            });
-        Option<int> companies = Ranges.Between(
-            DemoOptions.Founders, DemoOptions.CompaniesMax, new Option<int>("--companies")
-            {
-                HelpName = "N",
-                Description = "Admit more companies until there are this many; 3 to 10. Then kill "
-                    + "as many as may fail, and reserve, charge and settle without them.",
-                DefaultValueFactory = _ => DemoOptions.Founders,
-            });
+        Option<int> factor = Factor();
+        Option<int> companies = Companies();
         Option<bool> keep = Keep();
         Option<bool> ocpp = new("--ocpp")
         {
@@ -78,20 +65,9 @@ internal static class DemoCommand
         {
             once, companies, kill, json, factor, keep, ocpp, ocpi, strict,
         };
-        command.Validators.Add(given =>
-        {
-            if (given.GetResult(kill) is not null && given.GetResult(ocpi) is { Implicit: false })
-            {
-                given.AddError("--kill cannot be combined with --ocpi. Run the demo twice.");
-            }
-
-            // After a founder is killed, both others need chargers that a simulated car can use.
-            if (given.GetResult(companies) is { Implicit: false }
-                && given.GetResult(ocpi) is { Implicit: false })
-            {
-                given.AddError("--companies cannot be combined with --ocpi. Run the demo twice.");
-            }
-        });
+        // Both kill a founder, after which the others need chargers that a simulated car can use.
+        RejectTogether(command, kill, ocpi);
+        RejectTogether(command, companies, ocpi);
         // Ctrl-C waits only for an action that has returned its task; processes start after that.
         command.SetAction((parsed, stop) => Task.Run(
             () => DemoRun.RunAsync(
@@ -116,4 +92,32 @@ internal static class DemoCommand
     {
         Description = "Keep the data directories and logs, and print their location.",
     };
+
+    private static Option<int> Factor() => Ranges.Between(
+        DemoOptions.ClockFactorMin, LedgerLimits.ClockFactorMax, new Option<int>("--factor")
+        {
+            Description = "Speed of the ledger clock during the drive, as a multiple of real "
+                + "time; 60 to 7,200. With --once, the default is 3,600.",
+            DefaultValueFactory = _ => DemoOptions.DefaultClockFactor,
+        });
+
+    private static Option<int> Companies() => Ranges.Between(
+        DemoOptions.Founders, DemoOptions.CompaniesMax, new Option<int>("--companies")
+        {
+            HelpName = "N",
+            Description = "Admit more companies until there are this many; 3 to 10. Then kill "
+                + "as many as may fail, and reserve, charge and settle without them.",
+            DefaultValueFactory = _ => DemoOptions.Founders,
+        });
+
+    private static void RejectTogether(Command command, Option first, Option second) =>
+        command.Validators.Add(given =>
+        {
+            if (given.GetResult(first) is { Implicit: false }
+                && given.GetResult(second) is { Implicit: false })
+            {
+                given.AddError(
+                    $"{first.Name} cannot be combined with {second.Name}. Run the demo twice.");
+            }
+        });
 }

@@ -119,7 +119,8 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                     each => each.State == PaymentState.Confirmed && each.Amount == cdr.Total),
                 1,
                 "payment",
-                $"They close period {period}, and the payment of {cdr.Total} is made and confirmed."),
+                $"They close period {period}, and the payment of {cdr.Total} is made and "
+                + "confirmed."),
             EvidenceLink.Period(period));
     }
 
