@@ -108,7 +108,9 @@ async function addCompany(page: Page): Promise<void> {
   await press(page, 'Add a company', /Start the stopped companies/);
   await press(page, 'Start Caju Mobilidade', /Caju Mobilidade is back/);
   await expect(page.getByText('2 decide a block. 1 may fail, and 0 may lie.')).toBeVisible();
-  await press(page, 'Add a company', /Dendê Elétrica found the network.+voted for block \d+/);
+  await button(page, 'Add a company').click();
+  await expect(result(page))
+    .toHaveText(/Dendê Elétrica found the network.+voted for block \d+/, { timeout: startLimitMs });
   await expect(page.getByText('3 decide a block. 1 may fail, and 1 may lie.')).toBeVisible();
 
   // Now nothing is decided without the new company's vote.
@@ -182,7 +184,7 @@ async function stopAndStart(page: Page): Promise<void> {
 test('a visitor watches the demo, presses every button, and finishes her jobs', async ({
   page, complaints,
 }, info) => {
-  test.setTimeout(2 * startLimitMs);
+  test.setTimeout(3 * startLimitMs);
   page.context().setDefaultTimeout(actionLimitMs);
   await mkdir(info.outputDir, { recursive: true });
   const file = info.outputPath('results.json');

@@ -97,7 +97,7 @@ internal static class DemoCommand
         DemoOptions.ClockFactorMin, LedgerLimits.ClockFactorMax, new Option<int>("--factor")
         {
             Description = "Speed of the ledger clock during the drive, as a multiple of real "
-                + "time; 60 to 7,200. With --once, the default is 3,600.",
+                + "time; 60 to 7,200. Default: 1,800, or 3,600 with --once.",
             DefaultValueFactory = _ => DemoOptions.DefaultClockFactor,
         });
 

@@ -13,10 +13,14 @@ internal sealed class LiveActions(
 {
     public const string Skip = "skip";
 
+    private const string Add = "add";
     private const int ResultsMax = 2;
 
     private static readonly TimeSpan s_actionMax = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan s_skipped = TimeSpan.FromHours(2);
+
+    /// <summary>A new node replays every block that the demo has decided so far.</summary>
+    private static readonly TimeSpan s_addMax = TimeSpan.FromMinutes(10);
 
     private readonly Lock _gate = new();
 
@@ -35,7 +39,7 @@ internal sealed class LiveActions(
         ["break"] => stop => DecideAsync(scenes.BreakAsync, stop),
         ["close"] => stop => DecideAsync(ClosePeriodAsync, stop),
         ["tamper"] => TamperAsync,
-        ["add"] => stop => DecideAsync(AddCompanyAsync, stop),
+        [Add] => stop => DecideAsync(AddCompanyAsync, stop),
         [Skip] => SkipAsync,
         _ => null,
     };
@@ -64,7 +68,9 @@ internal sealed class LiveActions(
         try
         {
             string? failure = await LiveTasks.TryAsync(
-                async limited => result = await action(limited), s_actionMax, stop);
+                async limited => result = await action(limited),
+                name == Add ? s_addMax : s_actionMax,
+                stop);
             if (failure is not null)
             {
                 world.Display.Notice($"The action '{name}' failed. {failure}");
