@@ -6,6 +6,7 @@ using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
+using Tomada.Node.Hosting;
 using Tomada.Node.Hosting.Setup;
 using Tomada.Node.Keys;
 using Tomada.Primitives;

@@ -30,7 +30,7 @@ internal sealed class DemoJoin(DemoWorld world)
     {
         if (!Directory.Exists(company.DataDirectory))
         {
-            company.Init(world.Network.Config, world.Network.Multicast);
+            world.Init(company);
             company.StartNode(isBehind: true);
         }
 

@@ -49,6 +49,7 @@ internal sealed class DemoNetwork(DemoWorld world)
             () => Task.FromResult(NodeEndpoints.TryLoad(company.DataDirectory)),
             endpoints => endpoints is { Http: not null, Mqtt: not null } || !company.IsRunning,
             stop);
+        company.RequireRunning();
         StatusAnswer[] statuses = await world.UntilAsync(
             $"{company.Name} to catch up",
             () => Task.WhenAll(
@@ -63,7 +64,7 @@ internal sealed class DemoNetwork(DemoWorld world)
     {
         foreach (DemoCompany company in world.Companies)
         {
-            company.Init(world.Network.Config, world.Network.Multicast);
+            world.Init(company);
             DemoDetails.Write(world, company);
             company.StartNode();
         }

@@ -5,6 +5,7 @@ using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
+using Tomada.Node.Hosting;
 using Tomada.Primitives;
 using Tomada.Routing;
 using TripAnswer = Tomada.Api.Public.TripAnswer;
@@ -31,6 +32,9 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     ];
 
     private readonly List<Criterion> _criteria = [];
+    private readonly HashSet<int> _httpPorts = [];
+    private readonly (NetworkConfig Config, MulticastConfig Multicast) _network =
+        LoopbackNetwork.Draw("demo", DemoOptions.Founders, simulated: true);
 
     // The live page reads these two while the story replaces them.
     private volatile ImmutableList<DemoCompany> _admitted = [];
@@ -91,9 +95,6 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     /// <summary>How many members must agree on a block.</summary>
     public int Quorum => Consensus.Quorum.Votes(Companies.Count);
 
-    /// <summary>What a node needs to find the others.</summary>
-    public (NetworkConfig Config, MulticastConfig Multicast) Network { get; } = DrawNetwork();
-
     /// <summary>The companies whose nodes take part in decisions now.</summary>
     public IReadOnlyList<DemoCompany> Up => [.. Companies.Where(each => each.IsUp)];
 
@@ -123,6 +124,31 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
 
     public DemoCompany Company(CompanyId id) => Companies.Single(each => each.Id == id);
 
+    /// <summary>
+    /// Creates a company's data directory. A port that the system chose could go to any outgoing
+    /// connection while the node is down, so it gets ports as from <c>tomada init</c>.
+    /// </summary>
+    public void Init(DemoCompany company)
+    {
+        FreeAddresses free;
+        do
+        {
+            free = FreeAddresses.Draw();
+        }
+        while (!_httpPorts.Add(free.Http.Port));
+
+        company.Init(
+            _network.Config with { Name = "Tomada demo" },
+            _network.Multicast,
+            change: config => config with
+            {
+                Peer = new ListenConfig(free.Peer(null, isAdvertised: false)),
+                Mqtt = config.Mqtt with { Listen = free.Mqtt },
+                Http = new ListenConfig(free.Http),
+                Control = new ListenConfig(free.Control),
+            });
+    }
+
     /// <summary>Records that <see cref="NextCompany"/> has become a member.</summary>
     public void Admit(DemoCompany company) =>
         (_admitted, _candidate) = (_admitted.Add(company), null);
@@ -140,13 +166,6 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
             .. Data.SitesOf(cpo.Id).SelectMany(site => site.Evses)
                 .Where(evse => !used.Contains(evse.Id)),
         ];
-    }
-
-    private static (NetworkConfig, MulticastConfig) DrawNetwork()
-    {
-        (NetworkConfig network, MulticastConfig multicast) =
-            LoopbackNetwork.Draw("demo", DemoOptions.Founders, simulated: true);
-        return (network with { Name = "Tomada demo" }, multicast);
     }
 
     private static string MakeFolder(string name)

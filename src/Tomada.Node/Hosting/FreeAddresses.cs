@@ -4,13 +4,13 @@ using System.Security.Cryptography;
 using Tomada.Common;
 using Tomada.Node.Common;
 
-namespace Tomada.Cli.Commands;
+namespace Tomada.Node.Hosting;
 
 /// <summary>
 /// Picks consecutive free ports for a new node. They are saved, because devices and other companies
 /// expect the same ports after a restart.
 /// </summary>
-internal sealed class FreeAddresses
+public sealed class FreeAddresses
 {
     private const int Count = 4;
 
@@ -18,6 +18,9 @@ internal sealed class FreeAddresses
     private const int PortMin = 10_000;
     private const int PortMax = 32_000;
     private const int TriesMax = 100;
+
+    /// <summary>The only port of this range that browsers block.</summary>
+    private const int BlockedPort = 10_080;
 
     private readonly int _first;
 
@@ -46,7 +49,7 @@ internal sealed class FreeAddresses
         {
             int first = PortMin
                 + (Count * RandomNumberGenerator.GetInt32((PortMax - PortMin) / Count));
-            if (Enumerable.Range(first, Count).All(IsFree))
+            if (first != BlockedPort && Enumerable.Range(first, Count).All(IsFree))
             {
                 return new FreeAddresses(first);
             }
