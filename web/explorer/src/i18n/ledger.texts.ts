@@ -60,10 +60,6 @@ export const t = texts({
   'block.ballot': ['Ballot', 'Rodada'],
   'block.certificate': ['Signatures', 'Assinaturas'],
   'block.certificateNote': [
-    'Signed by {signed} of {n|# company|# companies}. Required: {q}.',
-    'Assinado por {signed} de {n|# empresa|# empresas}. Mínimo: {q}.',
-  ],
-  'block.certificateNoteBare': [
     'Signed by {signed|# company|# companies}.',
     'Assinado por {signed|# empresa|# empresas}.',
   ],

@@ -22,7 +22,6 @@
     (signal) => api.block(height, signal),
   );
   const tip = $derived($live.blocks[0]?.height ?? 0);
-  const network = $derived($live.network);
 </script>
 
 <div class="stack">
@@ -72,13 +71,8 @@
           </p>
         {:else}
           <p class="soft small">
-            {network
-              ? $t('block.certificateNote', {
-                  signed: block.signers.length,
-                  n: network.n,
-                  q: network.q,
-                })
-              : $t('block.certificateNoteBare', { signed: block.signers.length })}
+            <!-- Today's quorum says nothing about a block from before a change of members. -->
+            {$t('block.certificateNote', { signed: block.signers.length })}
             {block.ballot === 0
               ? $t('block.ballotNote')
               : $t('block.ballotLater', { n: block.ballot })}
