@@ -77,7 +77,7 @@ async function watchTraffic(page: Page): Promise<void> {
 async function readChecks(page: Page): Promise<void> {
   const count = releasedChecks.length + addedChecks.length - measurements.length;
   await expect(checks(page)).toContainText(`${count} of ${count} passed`);
-  await expect(checks(page)).toContainText(/median of [\d,]+\sms/);
+  await expect(checks(page)).toContainText(/half within [\d,]+\sms/);
   await expect(checks(page).getByRole('img', { name: 'Passed' })).toHaveCount(count);
 
   // The explorer has another origin, and so its own choice of language.
@@ -107,11 +107,11 @@ async function tamper(page: Page): Promise<void> {
 async function addCompany(page: Page): Promise<void> {
   await press(page, 'Add a company', /Start the stopped companies/);
   await press(page, 'Start Caju Mobilidade', /Caju Mobilidade is back/);
-  await expect(page.getByText('2 decide a block. 1 may fail, and 0 may lie.')).toBeVisible();
+  await expect(page.getByText('Votes for a block: 2 · May fail: 1 · Of those, may lie: 0')).toBeVisible();
   await button(page, 'Add a company').click();
   await expect(result(page))
     .toHaveText(/Dendê Elétrica found the network.+voted for block \d+/, { timeout: startLimitMs });
-  await expect(page.getByText('3 decide a block. 1 may fail, and 1 may lie.')).toBeVisible();
+  await expect(page.getByText('Votes for a block: 3 · May fail: 1 · Of those, may lie: 1')).toBeVisible();
 
   // Now nothing is decided without the new company's vote.
   await press(page, 'Stop Baobá Recarga', /the other 3 are a quorum/);
@@ -177,7 +177,8 @@ async function stopAndStart(page: Page): Promise<void> {
   await expect(blocks(page).getByRole('img').first())
     .toHaveAccessibleName('Signed by Baobá Recarga, Caju Mobilidade');
   await press(page, 'Stop Caju Mobilidade', /Too few companies are running/);
-  await press(page, 'Stop Baobá Recarga', /One of the first three companies keeps running/);
+  await expect(page.getByRole('status')).toContainText('Too few companies are running');
+  await press(page, 'Stop Baobá Recarga', /This node was not stopped/);
   await press(page, 'Start Aratu Energia', /Aratu Energia is back.+at block \d+/);
 }
 

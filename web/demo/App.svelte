@@ -74,6 +74,8 @@
         {#if loaded.error !== null}
           {@const isRejected = loaded.error instanceof HttpError && loaded.error.status === 403}
           <p class="bad" role="alert">{$t(isRejected ? 'error.key' : 'error.ended')}</p>
+        {:else if demo && demo.companies.filter(({ node }) => node === 'up').length < demo.quorum.votes}
+          <p class="bad" role="status">{$t('result.noQuorum')}</p>
         {:else if demo?.mode !== 'Story' && demo?.companies[0]?.node === 'down'}
           <p class="soft" role="status">{$t('homeDown', { company: demo.companies[0].name })}</p>
         {:else}

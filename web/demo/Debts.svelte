@@ -10,7 +10,7 @@
 <section class="card" aria-label={$t('debts')}>
   <h2>{$t('debts')}</h2>
   {#if money}
-    {#each new Set([money.period, ...money.debts.map((debt) => debt.period)]) as period (period)}
+    {#each new Set([money.period, ...money.debts.map((debt) => debt.period).sort((a, b) => b - a)]) as period (period)}
       <h3 class="soft">{$t(period === money.period ? 'debts.open' : 'debts.closed', { period })}</h3>
       {#each money.debts.filter((debt) => debt.period === period) as debt, i (i)}
         <p>

@@ -21,7 +21,7 @@
   const { towns, cars, visitorTown, clock }: Props = $props();
 
   /** From Salvador to Recife. */
-  const region: Bounds = { south: -12.8, west: -38.8, north: -8.3, east: -34.7 };
+  const region: Bounds = { south: -12.8, west: -38.8, north: -8.3, east: -34.0 };
   const legend = ['RESERVED', 'CHARGING', 'OUTOFORDER', 'UNKNOWN'] as const;
   const similar: Partial<Record<string, Status>> = {
     AVAILABLE: 'AVAILABLE', BLOCKED: 'CHARGING', INOPERATIVE: 'OUTOFORDER',

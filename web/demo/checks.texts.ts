@@ -6,8 +6,8 @@ export const t = texts({
   running: ['{passed} passed so far…', '{passed} aprovadas até agora…'],
   passed: ['{passed} of {all} passed', '{passed} de {all} aprovadas'],
   decisions: [
-    'Paxos decided {n|# transaction|# transactions} in a median of {median}, and 95% within {p95}. The target is 2 s.',
-    'O Paxos decidiu {n|# transação|# transações} com mediana de {median}, e 95% em até {p95}. A meta é de 2 s.',
+    'Of {n|# timed transaction|# timed transactions}, Paxos decided half within {median} and 95% within {p95}. The target is 2\u00a0s.',
+    'De {n|# transação cronometrada|# transações cronometradas}, o Paxos decidiu metade em até {median} e 95% em até {p95}. A meta é de 2\u00a0s.',
   ],
   took: ['Time from the request to its result', 'Tempo do pedido até o resultado'],
   'mark.passed': ['Passed', 'Aprovada'],
@@ -54,7 +54,9 @@ export const t = texts({
   'check.state-roots-equal': ['All companies have the same state', 'Todas as empresas têm o mesmo estado'],
   'check.audit-complete': ['The audit lists every transaction', 'A auditoria lista todas as transações'],
   'check.audit-verified': ['An auditor replays the blockchain offline', 'Um auditor reexecuta a blockchain offline'],
-  'check.tampering-detected': ['The audit catches a forged amount', 'A auditoria detecta um valor adulterado'],
+  'check.tampering-detected': [
+    'The audit rejects a forged copy of this block', 'A auditoria rejeita uma cópia adulterada deste bloco',
+  ],
 
   'check.killed-trip-expires': [
     'A company crashes, and all held stops are released', 'Uma empresa cai, e todas as paradas são liberadas',

@@ -4,8 +4,8 @@ export const t = texts({
   subtitle: ['Live demo', 'Demonstração ao vivo'],
   title: ['{n} charging companies, one blockchain', '{n} empresas de recarga, uma só blockchain'],
   quorum: [
-    '{votes} decide a block. {mayFail} may fail, and {mayLie} may lie.',
-    '{votes} decidem um bloco. {mayFail|# pode|# podem} falhar, e {mayLie|# pode|# podem} mentir.',
+    'Votes for a block: {votes} · May fail: {mayFail} · Of those, may lie: {mayLie}',
+    'Votos por bloco: {votes} · Podem falhar: {mayFail} · Dessas, podem mentir: {mayLie}',
   ],
   loading: ['Loading…', 'Carregando…'],
   'error.key': [
@@ -23,7 +23,7 @@ export const t = texts({
   'open.driver': ['Open the driver app', 'Abrir o app do motorista'],
   'open.explorer': ['Explorer', 'Explorador'],
   'open.staff': ['Staff app', 'App da equipe'],
-  clock: ['{time}, at {factor}× speed', '{time}, em velocidade {factor}×'],
+  clock: ['{time}, at {factor}× speed', '{time}, velocidade {factor}×'],
 
   'mode.Story': [
     'The demo is checking Alice’s trip from the reservation to the payment. The buttons work when it is done, in about a minute.',
@@ -100,16 +100,16 @@ export const t = texts({
     'Há poucas empresas ativas para formar quórum, então nada é decidido até você iniciar outras.',
   ],
   'result.lastNode': [
-    'One of the first three companies keeps running, because this page reads from it.',
-    'Uma das três primeiras empresas continua ativa, porque esta página lê os dados dela.',
+    'This node was not stopped, because the page reads from one of the first three companies.',
+    'Este nó não foi parado, porque a página lê os dados de uma das três primeiras empresas.',
   ],
   'result.moved': [
     'A charger in {town} reported a fault over MQTT, so {operator} moved {driver}’s reservation to another one there.',
     'Um carregador em {town} informou uma falha por MQTT, e {operator} transferiu a reserva de {driver} para outro no local.',
   ],
   'result.broken': [
-    'A charger in {town} reported a fault over MQTT, and {operator} has no equal one free, so it owes a penalty for {driver}’s reservation.',
-    'Um carregador em {town} informou uma falha por MQTT, e {operator} não tem outro equivalente livre, então deve uma multa pela reserva de {driver}.',
+    'A charger in {town} reported a fault over MQTT, and {operator} has no free charger of the same kind there, so it owes a penalty for {driver}’s reservation.',
+    'Um carregador em {town} informou uma falha por MQTT, e {operator} não tem outro do mesmo tipo livre no local, então deve uma multa pela reserva de {driver}.',
   ],
   'result.race': [
     'Two trips needed the same charger in {town}. Paxos put {driver} first, so {loser} lost that stop, and with it the other two.',
@@ -189,7 +189,7 @@ export const t = texts({
   'trips.none': ['No car has reserved a trip yet.', 'Nenhum carro reservou uma viagem ainda.'],
   'car.driving': ['Driving to {town}', 'A caminho de {town}'],
   'car.charging': ['Charging in {town}', 'Carregando em {town}'],
-  'car.parked': ['Parked in {town}', 'Estacionado em {town}'],
+  'car.parked': ['Parked in {town}', 'No estacionamento em {town}'],
   battery: ['Battery', 'Bateria'],
 
   blocks: ['Blocks decided by Paxos', 'Blocos decididos pelo Paxos'],
@@ -206,5 +206,5 @@ export const t = texts({
   'debts.open': ['Period {period} so far, after netting', 'Período {period} até agora, após a compensação'],
   'debts.closed': ['Period {period}, closed and due', 'Período {period}, fechado e a pagar'],
   'debts.none': ['Nothing is owed yet.', 'Ainda não há valores devidos.'],
-  owes: ['owes', 'deve a'],
+  owes: ['owes', 'deve à'],
 });

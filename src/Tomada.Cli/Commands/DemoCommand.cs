@@ -41,7 +41,7 @@ internal static class DemoCommand
         Option<string?> kill = new("--kill")
         {
             HelpName = "letter",
-            Description = "Also kill the third company's node in the middle of a reservation.",
+            Description = "Also kill the node of C, the third company, during a reservation.",
         };
         kill.AcceptOnlyFromAmong("C");
         Option<FileInfo?> json = new("--json") { Description = JsonHelp };

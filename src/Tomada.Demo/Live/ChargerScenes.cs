@@ -129,7 +129,9 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
 
     private async Task<ActionResult?> RaceAsync(EvseId[][] routes, CancellationToken stop)
     {
+        // The request that is sent first usually wins.
         DemoCompany[] rivals = GuestsOf(routes[0][1])[..2];
+        Random.Shared.Shuffle(rivals);
         foreach (DemoCompany home in rivals)
         {
             await CarOfAsync(home, stop);
@@ -201,8 +203,11 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
     private async Task<ActionResult> AtFreeChargerAsync(
         Func<LegBody, Task<ActionResult?>> scene, CancellationToken stop)
     {
-        foreach (EvseId evse in (await FreeChargersAsync(stop))
-            .DistinctBy(each => world.Data.SiteOf(each).Id).Take(DemoWorld.AttemptsMax))
+        // A location with a second free charger comes first, because a reservation can move there.
+        IEnumerable<EvseId> chargers = (await FreeChargersAsync(stop))
+            .GroupBy(each => world.Data.SiteOf(each).Id)
+            .OrderBy(site => site.Count() == 1).Select(site => site.First());
+        foreach (EvseId evse in chargers.Take(DemoWorld.AttemptsMax))
         {
             _used[world.Data.SiteOf(evse).Id] = world.Clock.Ledger.Now;
             if (await scene(new LegBody(evse, NextWindow(), EnergyWh)) is { } result)
@@ -225,8 +230,6 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
         }
 
         free.RemoveWhere(each => _reservedUntil.GetValueOrDefault(each) > world.Clock.Ledger.Now);
-
-        // A location with a second free charger comes first, because a reservation can move there.
         return
         [
             .. from site in world.Data.Sites.Sites
