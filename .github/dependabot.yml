@@ -10,7 +10,7 @@ updates:
         update-types: [minor, patch]
 
   - package-ecosystem: npm
-    directories: [/web, /test/*/npm]
+    directories: [/web, /test/Tomada.System.Tests/*/npm]
     schedule:
       interval: monthly
     groups:

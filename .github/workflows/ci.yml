@@ -53,7 +53,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: "20.19" # The oldest supported version.
-      - run: /bin/bash test/Tomada.Tidy.Tests/launcher.sh
+      - run: /bin/bash test/Tomada.System.Tests/Tidy/launcher.sh
       - run: /bin/bash tomada demo --once
 
   build-windows:

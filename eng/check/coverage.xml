@@ -6,7 +6,7 @@
         <ModulePath>.*/tomada(\.Node)?(\.\w+)?\.dll$</ModulePath>
       </Include>
       <Exclude>
-        <ModulePath>.*/Tomada\.(Node\.Tests|Faults|Simulation|Testing)\.dll$</ModulePath>
+        <ModulePath>.*/Tomada\.(Faults|Simulation|Testing)\.dll$</ModulePath>
       </Exclude>
     </ModulePaths>
   </CodeCoverage>

@@ -7,7 +7,7 @@ folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 git clone --quiet "$root" "$folder/tomada"
 cd "$folder/tomada"
-env -u TOMADA_LONG -u TOMADA_KILLS ./check # The long tests have already run in the original checkout.
+env -u TOMADA_LONG ./check # The long tests have already run in the original checkout.
 mkdir "$folder/tmp"
 export TMPDIR="$folder/tmp"
 for _ in 1 2; do

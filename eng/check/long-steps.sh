@@ -1,6 +1,7 @@
 # The steps that ./check --long adds. Each needs the whole machine, so they run one at a time.
 
-long_steps=(fuzzing exploration faults processor-time native fresh-clone)
+release_steps=(recovery processor-time native fresh-clone)
+long_steps=("${release_steps[@]}" "${searches[@]}")
 lab=$root/artifacts/bin/Tomada.Lab/release/tomada-lab.dll
 
 run_long_steps() {
@@ -11,41 +12,25 @@ run_long_steps() {
   for step in "$@"; do run_alone "$step"; done
 }
 
-# Fuzzes each decoder of untrusted input for five minutes, in two processes.
-step_fuzzing() {
-  local part ended=0 parts=()
-  for part in 1 2; do
-    TOMADA_FUZZ_PART="$part/2" run_tests Fuzz "$report-$part" -method '*Decoders_refuse*' \
-      -showLiveOutput &
-    parts+=($!)
+search() { # one of $searches
+  local seed minutes=${TOMADA_SEARCH_MINUTES:-${search_minutes[$1]}} started=$SECONDS
+  while true; do
+    seed=${TOMADA_SEARCH_SEED:-$((RANDOM << 15 | RANDOM))}
+    echo "Minute $(((SECONDS - started) / 60)) of $minutes: seed $seed"
+    if ! "round_of_$1"; then
+      echo "Repeat this round with: TOMADA_SEARCH_SEED=$seed ./check $1"
+      return 1
+    fi
+    [ -z "${TOMADA_SEARCH_SEED-}" ] || return 0
+    [ ! -e "$report.skipped" ] || return 0
+    [ $((SECONDS - started)) -lt $((minutes * 60)) ] || return 0
   done
-  for part in "${parts[@]}"; do wait "$part" || ended=1; done
-  return "$ended"
 }
 
-# Simulates more than ten million events from a new seed. A failure prints its seed.
-step_exploration() {
-  local seed
-  seed=$(date +%s)
-  dotnet "$lab" sim --seed "$seed" --histories 2000 \
-    && dotnet "$lab" sim --kind consensus --seed "$seed" --histories 200000
-}
-
-# Injects faults into real nodes for an hour, from a new seed. A failure prints its command. The
-# nodes start as in the other tests, because twelve on two cores would otherwise mostly compile.
-step_faults() {
-  local size ended=0
-  local -x TOMADA_PROGRAM=$program "${short_run_settings[@]}"
-  for size in 4:30 7:20 10:10; do
-    limited dotnet "$lab" sim faults --seed "$(date +%s)" --companies "${size%:*}" \
-      --minutes "${size#*:}"
-    case $? in
-      0) ;;
-      3) skip "This machine cannot inject faults."; break ;;
-      *) ended=1 ;;
-    esac
-  done
-  return "$ended"
+# Runs the explicit system tests: backups, fencing, damaged stores, lost keys and upgrades.
+step_recovery() {
+  local -x TOMADA_LONG='' "${short_run_settings[@]}"
+  run_tests System "$report" -preEnumerateTheories -explicit only -maxThreads "$slots"
 }
 
 # Compares the CPU time of a transaction with the newest release. They take turns, because even CPU
@@ -72,9 +57,8 @@ step_native() {
   export TOMADA_PROGRAM
   "$TOMADA_PROGRAM" demo --once --strict || ended=1
   "$TOMADA_PROGRAM" demo --once --strict --kill C || ended=1
-  run_tests Scenario "$report-scenario" -class '*.EveryCommandTests' -class '*.PackageTests' \
-    -class '*.TelemetryTests' || ended=1
-  run_tests Node.Finance "$report-postgres" -class '*.NodeTests' || ended=1
+  run_tests System "$report" -maxThreads 1 -class '*.EveryCommandTests' -class '*.PackageTests' \
+    -class Tomada.Scenario.Tests.TelemetryTests -class '*.Postgres.NodeTests' || ended=1
   TOMADA_LONG='' step_browser || ended=1
   return "$ended"
 }

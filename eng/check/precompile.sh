@@ -1,17 +1,11 @@
 #!/usr/bin/env bash
-# Precompiles the program to native code (ReadyToRun) in the output folders of test projects. Tests
+# Precompiles the program to native code (ReadyToRun) in the output folder of the system tests. They
 # start hundreds of processes, and each would otherwise JIT-compile the same methods. If the compiler
 # is unavailable, the tests only run more slowly. The next build restores the original assemblies.
-# Usage: eng/check/precompile.sh PROJECT ...
 set -u
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 bin=$root/artifacts/bin
 export built=$bin/Tomada.Cli/release out=$root/artifacts/precompiled
-
-# It pays only if a project runs nodes. The excluded ones rewrite assemblies, and need the originals.
-printf '%s\n' "$@" | grep -qxE 'Api|Audit|Contract|Devices|Explorer|Golden|Network|Node.*|Ocpp|Scenario' \
-  || exit 0
-mapfile -t projects < <(printf '%s\n' "$@" | sort -u | grep -vxE 'Consensus|Fuzz|Ledger|Replication')
 
 # The assemblies that a process needs to start and serve requests, the largest first.
 names=(Tomada.Node{,.Chain,.Ocpi,.Devices,.Roaming,.Operations,.Finance,.Platform}
@@ -65,10 +59,8 @@ echo "Precompiling the program for the tests"
 export compiler arch shared version
 export -f compile
 printf '%s\n' "${names[@]}" | xargs -P "$(nproc)" -I {} bash -c 'compile {}'
-for project in "${projects[@]}"; do
-  for name in "${names[@]}"; do
-    copy=$bin/Tomada.$project.Tests/release/$name.dll
-    cmp -s "$out/$name.input" "$copy" && cp --remove-destination "$out/$name.dll" "$copy"
-  done
+for name in "${names[@]}"; do
+  copy=$bin/Tomada.System.Tests/release/$name.dll
+  cmp -s "$out/$name.input" "$copy" && cp --remove-destination "$out/$name.dll" "$copy"
 done
 exit 0

@@ -43,7 +43,9 @@ run_step() { # step, "shown" or "logged"
   local report=$results/$1${selection:+.$selection} TIMEFORMAT='%0R %0U %0S' outcome=FAILED
   local command=("step_${1//-/_}") log wall user system cpu
   log=$report.log
-  is_among "${1%-*}" "${projects[@]}" && command=(test_project "$1")
+  is_among "$1" "${unit_projects[@]}" && command=(test_project "$1")
+  is_among "$1" "${suites[@]}" && command=(test_suite "$1")
+  is_among "$1" "${searches[@]}" && command=(search "$1")
   touch "$report.failed"
   if { time with_output "$2" "${command[@]}"; } 2> "$report.time"; then
     outcome=ok
@@ -98,22 +100,28 @@ run_alone() { # step
 
 # Steps that only compute have no deadlines. They get a low priority and use the time in which the
 # nodes of the other steps wait.
-is_computing() { is_among "$1" "${computing_projects[@]}" "${computing_steps[@]}"; }
+is_computing() { is_among "$1" "${computing_steps[@]}"; }
+
+# The browser and the fault runs fill the machine, and would make other nodes miss their deadlines.
+is_exclusive() { is_among "$1" browser Network; }
 
 has_free_slot() { # step
-  local step computing=0
-  for step in "${running[@]}"; do is_computing "$step" && computing=$((computing + 1)); done
+  local step computing=0 with_nodes=()
+  for step in "${running[@]}"; do
+    if is_computing "$step"; then computing=$((computing + 1)); else with_nodes+=("$step"); fi
+  done
   if is_computing "$1"; then
     [ "$computing" -lt "$slots" ]
+  elif is_exclusive "$1" || is_exclusive "${with_nodes[0]-}"; then
+    [ ${#with_nodes[@]} -eq 0 ]
   else
-    [ $((${#running[@]} - computing)) -lt "$slots" ]
+    [ ${#with_nodes[@]} -lt "$slots" ]
   fi
 }
 
 run_side_by_side() { # steps, in the order in which they should start
-  local waiting=() at niceness reported=$SECONDS
+  local waiting=("$@") at niceness reported=$SECONDS
   [ $# -gt 0 ] || return 0
-  mapfile -t waiting < <(split_large_projects "$@")
   say "start   $(fold -s -w 80 <<< "${waiting[*]}" | sed '1!s/^/                /')"
   while [ $((${#waiting[@]} + ${#running[@]})) -gt 0 ]; do
     for at in "${!waiting[@]}"; do

@@ -1,31 +1,34 @@
 # The steps of ./check and ./check --full besides the C# tests. The step "web" is step_web.
 
-default_steps=(demo web)
-full_steps=(browser analyzers lint types format)
-computing_steps=(web analyzers lint types format)
+default_steps=("${unit_projects[@]}" web demo)
+full_steps=(browser sweeps analyzers lint types format)
+computing_steps=("${unit_projects[@]}" web sweeps analyzers lint types format)
 
 # The precompiled copy of the program.
-program=$root/artifacts/bin/Tomada.Scenario.Tests/release/tomada.dll
+program=$root/artifacts/bin/Tomada.System.Tests/release/tomada.dll
 
 # A missing tool does not stop the run. Its tests are skipped, and the summary lists them.
 step_setup() { eng/setup || [ $? -eq 3 ]; }
 
 skip() { echo "$1" > "$report.skipped"; }
 
-# Builds and downloads what the given projects and steps need.
+# Builds and downloads what the given suites and steps need.
 prepare() {
   local name built=() npm_folders=()
   for name in "$@"; do
     case $name in
       web | lint | types | analyzers) npm_folders+=(web) ;;
-      browser) npm_folders+=(web) built+=(Scenario) ;;
-      native) npm_folders+=(web) built+=(Scenario Node.Finance) ;;
-      demo | exploration | faults | processor-time) built+=(Scenario) ;;
-      fuzzing) built+=(Fuzz) ;;
-      format | fresh-clone) ;;
-      *) built+=("$name") ;;
+      browser | native) npm_folders+=(web) built+=(System) ;;
+      recovery | faults | kills) built+=(System) ;;
+      Unit | demo | histories | exploration | processor-time) built+=(Unit) ;;
+      Billing | stories) built+=(Billing) ;;
+      Fuzz | fuzzing) built+=(Fuzz) ;;
+      sweeps) built+=("${unit_projects[@]}") ;;
+      *) mapfile -t -O ${#built[@]} built < <(projects_of "$name") ;;
     esac
-    [ -d "test/Tomada.$name.Tests/npm" ] && npm_folders+=("test/Tomada.$name.Tests/npm")
+    if is_among System "${built[@]}" && has_folder System "$name/npm"; then
+      npm_folders+=("test/Tomada.System.Tests/$name/npm")
+    fi
   done
   run_alone build
 }
@@ -48,8 +51,8 @@ step_build() {
   wait "$installing" || return
   if [ -n "$coverage" ]; then
     dotnet tool restore > /dev/null
-  else
-    eng/check/precompile.sh "${built[@]}"
+  elif is_among System "${built[@]}"; then
+    eng/check/precompile.sh
   fi
 }
 
@@ -67,7 +70,7 @@ install_npm_packages() {
   for folder in "${npm_folders[@]}"; do eng/npm-install.sh "$folder" > /dev/null || return; done
 }
 
-step_demo() { measured "$report" dotnet "$program" demo --once; }
+step_demo() { measured "$report" dotnet artifacts/bin/Tomada.Cli/release/tomada.dll demo --once; }
 
 step_web() {
   cd web && limited npm run --silent test -- \

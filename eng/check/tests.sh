@@ -1,22 +1,18 @@
-# Finds and runs the C# test projects for ./check. "Ledger" stands for test/Tomada.Ledger.Tests.
+# Finds and runs the C# tests for ./check. docs/internals/testing.md explains their kinds.
 
-# The slowest projects start first. The rest are found by their folders.
-projects=(Scenario Network Ocpp Golden Node.Ocpi Node.Chain Node Api Replication Consensus Ledger)
-for folder in test/Tomada.*.Tests/*.csproj; do
-  folder=$(basename "$folder" .Tests.csproj)
-  is_among "${folder#Tomada.}" "${projects[@]}" || projects+=("${folder#Tomada.}")
+# The projects of 'dotnet test'. Billing needs a thread pool with one thread, and Fuzz rewrites
+# assemblies, so each has its own process.
+unit_projects=(Unit Billing Fuzz)
+
+# A suite is a folder in Tomada.Unit.Tests, in Tomada.System.Tests, or in both.
+has_folder() { [ -d "test/Tomada.$1.Tests/$2" ]; } # project, suite
+
+# The slowest suites start first.
+suites=(Scenario Node.Ocpi Ocpp Golden Node.Chain Node Api)
+for folder in test/Tomada.{Unit,System}.Tests/*/; do
+  folder=$(basename "$folder")
+  is_among "$folder" "${suites[@]}" || suites+=("$folder")
 done
-
-# Only --full builds Explorer, because its browser library is a download of 200 MB.
-mapfile -t default_projects < <(printf '%s\n' "${projects[@]}" | grep -vx Explorer)
-
-# These start no node and have no deadlines.
-computing_projects=(Replication Consensus Ledger DeviceApi Fuzz Import Oracle Primitives Routing Spec
-  Tidy Transparency Charging Settlement Billing)
-
-# Scenarios run one at a time, so several processes divide their classes. The last one takes those
-# that share a network, so that it is created only once.
-scenario_parts=3
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_EnableDiagnostics=0
 
@@ -27,64 +23,61 @@ short_run_settings=(DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=1000
   DOTNET_EnableWriteXorExecute=0 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0)
 export "${short_run_settings[@]}"
 
-assembly_of() { echo "$root/artifacts/bin/Tomada.$1.Tests/release/Tomada.$1.Tests.dll"; }
-
-projects_with_full_tests() {
-  local project
-  for project in "${projects[@]}"; do
-    grep -rq --include='*.cs' FullCheck "test/Tomada.$project.Tests" && echo "$project"
-  done
-}
-
-split_large_projects() { # steps
-  local step
-  for step in "$@"; do
-    if [ "$step" = Scenario ] && [ "$selection" != default ] && [ ${#xunit_options[@]} -eq 0 ]; then
-      seq -f 'Scenario-%g' "$scenario_parts"
-    else
-      echo "$step"
-    fi
-  done
+# Prints the projects in which a suite runs. $selection is "unit", "system" or "all".
+projects_of() { # suite
+  if [ "$selection" != system ] && has_folder Unit "$1"; then
+    echo Unit
+    [ "$selection" = all ] || return 0
+  fi
+  if has_folder System "$1"; then echo System; fi
 }
 
 # Ends a command that hangs. The limit is far above the time of the slowest step.
 limited() {
   local limit=45m
-  [ -z "${TOMADA_LONG-}" ] || limit=4h
+  [ -z "${TOMADA_LONG-}" ] || limit=2h
   timeout --foreground --verbose --kill-after=30s "$limit" "${hears_interrupt[@]}" "$@"
 }
 
-# The log names each test that has been running for five minutes.
+# Uses xUnit's own runner, whose options may follow './check NAME --'.
 run_tests() { # project, start of the report's file name, xUnit options...
+  # The log names each test that has been running for five minutes.
   local watch=(-longRunning 300)
   # xUnit's watcher blocks a thread of the pool, and the billing simulation has only one.
   [ "$1" != Billing ] || watch=()
-  measured "$2" dotnet "$(assembly_of "$1")" -noLogo -noColor "${watch[@]}" \
-    -result-ctrf "$2.xunit.json" "${@:3}"
+  measured "$2" dotnet "$root/artifacts/bin/Tomada.$1.Tests/release/Tomada.$1.Tests.dll" \
+    -noLogo -noColor "${watch[@]}" -result-ctrf "$2.xunit.json" "${@:3}"
 }
 
-list_classes() { dotnet "$(assembly_of "$1")" -noColor -list classes "${@:2}"; }
-
-test_project() { # a project, or a part such as Scenario-2
-  local project=${1%-*} options=(-preEnumerateTheories) classes class at=0
-  case $selection in
-    default) options+=(-trait- level=full) ;;
-    full) options+=(-trait level=full) ;;
-  esac
-  # Several projects run at once, so each may not start a thread for every core.
-  is_among -maxThreads "${xunit_options[@]}" || options+=(-maxThreads 2)
-  if [ "$1" = "Scenario-$scenario_parts" ]; then
-    # A second -trait would add tests, so the classes are named.
-    classes=$(list_classes "$project" -trait network=shared) || return
-    for class in $classes; do options+=(-class "$class"); done
-  elif [ "$project" != "$1" ]; then
-    options+=(-trait- network=shared)
-    classes=$(list_classes "$project" "${options[@]}") || return
-    for class in $classes; do
-      [ $((at++ % (scenario_parts - 1) + 1)) -eq "${1#*-}" ] || options+=(-class- "$class")
-    done
+test_project() { # one of $unit_projects
+  if [ "$selection" = all ]; then
+    run_tests "$1" "$report" -explicit on "${xunit_options[@]}"
+    return
   fi
-  run_tests "$project" "$report" "${options[@]}" "${xunit_options[@]}"
+  measured "$report" dotnet test --project "test/Tomada.$1.Tests" --no-build --no-progress \
+    --results-directory "$results" --report-xunit-ctrf \
+    --report-xunit-ctrf-filename "${report##*/}.xunit.json"
+}
+
+test_suite() { # suite
+  local project ended=0 threads=2 options=(-namespace "Tomada.$1.Tests*")
+  # Several suites run at once, so each may not start a thread for every core.
+  [ "$1" != Network ] || threads=1
+  is_among -maxThreads "${xunit_options[@]}" || options+=(-maxThreads "$threads")
+  [ "$selection" != all ] || options+=(-explicit on)
+  for project in $(projects_of "$1"); do
+    run_tests "$project" "$report-$project" "${options[@]}" "${xunit_options[@]}" || ended=1
+  done
+  return "$ended"
+}
+
+# Runs the simulations against planted faults, and with enough fixed seeds to reach every case.
+step_sweeps() {
+  local project ended=0
+  for project in "${unit_projects[@]}"; do
+    run_tests "$project" "$report-$project" -preEnumerateTheories -explicit only || ended=1
+  done
+  return "$ended"
 }
 
 # With --coverage, records the code that a command and its child processes run.

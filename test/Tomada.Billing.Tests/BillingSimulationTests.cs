@@ -11,8 +11,6 @@ public sealed class BillingSimulationTests
 {
     private const int Stories = 3;
     private const int FixedParts = 4;
-    private const int StoriesPerLongPart = 600;
-    private const int LongParts = 10;
     private const int StoriesPerProgress = 250;
     private const int ShrunkMax = 5;
 
@@ -25,15 +23,15 @@ public sealed class BillingSimulationTests
 
     public static IEnumerable<TheoryDataRow<string>> KnownAtStations => KnownStories.All
         .Where(each => each.Value.Protocol < Protocol.Ocpi211)
-        .Select((each, i) => new TheoryDataRow<string>(each.Key).InFullCheck(unless: i == 0));
+        .Select((each, i) => new TheoryDataRow<string>(each.Key) { Explicit = i > 0 });
 
     public static TheoryData<string> Days => [.. KnownDays.All.Keys];
 
     public static TheoryData<string> Scripts => [.. StationScripts.All.Keys];
 
     public static IEnumerable<TheoryDataRow<int>> Parts => Enumerable
-        .Range(0, s_seed is not null ? 1 : CheckLevel.IsLong ? LongParts : FixedParts)
-        .Select(part => new TheoryDataRow<int>(part).InFullCheck(unless: part == 0));
+        .Range(0, s_seed is not null ? 1 : FixedParts)
+        .Select(part => new TheoryDataRow<int>(part) { Explicit = part > 0 });
 
     [Theory]
     [MemberData(nameof(Scripts))]
@@ -68,11 +66,13 @@ public sealed class BillingSimulationTests
     }
 
     [Theory]
+    [Trait("seeds", "any")]
     [MemberData(nameof(Parts))]
     public Task Every_session_is_billed_at_its_true_price_or_held(int part) =>
         PlayAsync(part, StoryGenerator.Create);
 
     [Theory]
+    [Trait("seeds", "any")]
     [MemberData(nameof(Parts))]
     public Task An_outside_payer_owes_the_true_price_unless_the_session_is_held(int part) =>
         PlayAsync(part, OutsideStories.Create);
@@ -87,6 +87,7 @@ public sealed class BillingSimulationTests
     }
 
     [Theory]
+    [Trait("seeds", "any")]
     [MemberData(nameof(Parts))]
     public async Task Ordinary_sessions_are_billed_without_staff(int part)
     {
@@ -99,6 +100,7 @@ public sealed class BillingSimulationTests
     }
 
     [Theory]
+    [Trait("seeds", "any")]
     [MemberData(nameof(Parts))]
     public async Task A_valid_card_gets_power_and_keeps_it(int part)
     {
@@ -134,9 +136,8 @@ public sealed class BillingSimulationTests
     }
 
     private static (long First, long Count) SeedsOf(int part) => (
-        s_seed ?? (CheckLevel.IsLong ? Random.Shared.NextInt64(1L << 40) : part * Stories),
-        ReadSetting("TOMADA_BILLING_STORIES")
-            ?? (s_seed is not null ? 1 : CheckLevel.IsLong ? StoriesPerLongPart : Stories));
+        s_seed ?? (part * Stories),
+        ReadSetting("TOMADA_BILLING_STORIES") ?? (s_seed is not null ? 1 : Stories));
 
     private static async Task<StoryResult[]> PlayAsync(int part, Func<long, Story> create)
     {

@@ -9,11 +9,11 @@ namespace Tomada.Fuzz.Tests;
 internal static class Entrances
 {
     /// <summary>
-    /// What each of them gets in a long run: 5 minutes, an hour for all on two cores.
+    /// What each of them gets in a round of the search: five minutes for all on two cores.
     /// TOMADA_FUZZ_SECONDS asks for another time.
     /// </summary>
     public static readonly TimeSpan Time = TimeSpan.FromSeconds(int.Parse(
-        Environment.GetEnvironmentVariable("TOMADA_FUZZ_SECONDS") ?? "300",
+        Environment.GetEnvironmentVariable("TOMADA_FUZZ_SECONDS") ?? "25",
         CultureInfo.InvariantCulture));
 
     public static readonly string[] Names =

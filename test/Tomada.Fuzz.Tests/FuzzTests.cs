@@ -51,8 +51,7 @@ public class FuzzTests
     [MemberData(nameof(Rows))]
     public void Every_decoder_withstands_a_short_run(string group) => Fuzz(group, ShortExecutions);
 
-    [Theory]
-    [FullCheck]
+    [Theory(Explicit = true)]
     [MemberData(nameof(Rows))]
     public void Decoders_refuse_or_accept_and_do_nothing_else(string group) =>
         Fuzz(group, s_executions);

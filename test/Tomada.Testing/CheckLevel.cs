@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
 using Xunit;
 
 namespace Tomada.Testing;
@@ -14,31 +15,19 @@ public static class CheckLevel
     public static void RequireLong(bool unless = false) =>
         Assert.SkipUnless(IsLong || unless, "./check --long runs it.");
 
-    /// <summary>Leaves a row of <c>MemberData</c> to <c>./check --full</c>.</summary>
-    public static T InFullCheck<T>(this T row, bool unless = false)
-        where T : TheoryDataRowBase
-    {
-        if (!unless)
-        {
-            row.Traits[FullCheckAttribute.Trait] = [FullCheckAttribute.Value];
-        }
-
-        return row;
-    }
-
     /// <summary>Skips the test if a tool that <c>eng/setup</c> installs is missing.</summary>
     public static void RequireTool(string package, [DoesNotReturnIf(false)] bool isInstalled) =>
         Require(isInstalled, $"{package} is not installed. Run eng/setup.");
 
     /// <summary>
     /// Skips the test if the machine lacks something. Such a test fails on every machine unless it
-    /// is marked for the full check, so that <c>./check</c> runs the same tests for everyone.
+    /// is a system test, so that <c>./check</c> runs the same tests for everyone.
     /// </summary>
     public static void Require([DoesNotReturnIf(false)] bool isMet, string reason)
     {
         Assert.True(
-            IsLong || TestContext.Current.Test!.Traits.ContainsKey(FullCheckAttribute.Trait),
-            "This test needs more than .NET and Node. Mark it with [FullCheck].");
+            Assembly.GetEntryAssembly()!.GetName().Name == "Tomada.System.Tests",
+            "This test needs more than .NET and Node. Move it to Tomada.System.Tests.");
         Assert.SkipUnless(isMet, reason);
     }
 }

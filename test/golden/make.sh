@@ -14,7 +14,7 @@ target=$here/${commit:0:8}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 source=$("$here/build-release.sh" "${commit:0:8}")
-maker=$source/artifacts/bin/Maker/release/Tomada.Node.Tests.dll
+maker=$source/artifacts/bin/Maker/release/Tomada.System.Tests.dll
 mkdir "$work/golden"
 
 build() { "$here/../../eng/build.sh" "$source/$1" -p:SkipPages=true -p:RunAnalyzers=false \
@@ -28,9 +28,9 @@ make_part() {
 record() {
   local class classes=() folder=$source/test/golden/recorder
   rm -rf "$folder"
-  cp -r "$source/test/Tomada.Ledger.Tests" "$folder"
+  cp -r "$source/test/Tomada.Unit.Tests/Ledger" "$folder"
   cp -r "$source/test/Tomada.Testing" "$folder/Testing"
-  rm "$folder"/*.csproj "$folder"/Testing/*.csproj
+  rm "$folder"/Testing/*.csproj
   cp "$here"/recorder/* "$folder"
   sed -i -f "$folder/LedgerWorld.sed" "$folder"/Testing/{LedgerWorld,Driver/OutageMoves}.cs
   build test/golden/recorder -p:BuildProjectReferences=false
@@ -38,7 +38,7 @@ record() {
   mkdir "$work/chains"
   # The excluded test signs with a key of zeros, for which no private key exists.
   TOMADA_RECORDINGS=$work/chains \
-    dotnet "$source/artifacts/bin/Recorder/release/Tomada.Ledger.Tests.dll" "${classes[@]}" \
+    dotnet "$source/artifacts/bin/Recorder/release/Tomada.Unit.Tests.dll" "${classes[@]}" \
     -method- '*A_key_of_zeros*'
 }
 
@@ -49,8 +49,8 @@ answers() {
   rm -rf "$folder"
   mkdir "$folder"
   cp "$network" "$folder"
-  build test/Tomada.Api.Tests
-  REWRITE=1 dotnet "$source/artifacts/bin/Tomada.Api.Tests/release/Tomada.Api.Tests.dll" \
+  build test/Tomada.System.Tests
+  REWRITE=1 dotnet "$source/artifacts/bin/Tomada.System.Tests/release/Tomada.System.Tests.dll" \
     -class '*ReleasedAnswersTests'
   cp "$folder/answers.json.br" "$work/golden"
 }
@@ -58,8 +58,8 @@ answers() {
 rm -rf "$source/test/golden/maker"
 cp -r "$here/maker" "$source/test/golden/maker"
 cp "$here"/../Tomada.Testing.Nodes/{CommandList,OcppCharger}.cs "$source/test/golden/maker"
-cp "$source"/test/Tomada.Testing/{Eventually,CheckLevel,FullCheckAttribute}.cs \
-  "$here/../Tomada.Golden.Tests/StartupHook.cs" "$source/test/golden/maker"
+cp "$source"/test/Tomada.Testing/{Eventually,CheckLevel}.cs \
+  "$here/../Tomada.System.Tests/Golden/StartupHook.cs" "$source/test/golden/maker"
 build test/golden/maker -p:BuildProjectReferences=false
 for part in "$@"; do
   case $part in

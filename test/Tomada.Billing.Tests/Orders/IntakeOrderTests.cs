@@ -14,8 +14,7 @@ public sealed class IntakeOrderTests
     private const int AttemptsMax = 4;
 
     public static IEnumerable<TheoryDataRow<string>> Names => OrderStory.All.Keys.Select(name =>
-        new TheoryDataRow<string>(name).InFullCheck(
-            unless: name == "CDR starts 10 minutes later"));
+        new TheoryDataRow<string>(name) { Explicit = name != "CDR starts 10 minutes later" });
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, CheckLevel.IsLong ? 100 : 6)];
 
@@ -24,8 +23,7 @@ public sealed class IntakeOrderTests
     public Task Every_order_gives_the_same_bills(string name) =>
         CheckAsync(OrderStory.All[name], OrdersMax);
 
-    [Theory]
-    [FullCheck]
+    [Theory(Explicit = true)]
     [MemberData(nameof(Seeds))]
     public Task A_generated_story_gives_its_true_bills(int seed) =>
         CheckAsync(OrderStory.Generate(seed, charges: 2 + (seed % 2)), ordersMax: 6);
@@ -33,7 +31,6 @@ public sealed class IntakeOrderTests
     /// <summary>The backend corrects the session object, whose first version must not count.
     /// </summary>
     [Theory]
-    [FullCheck]
     [InlineData(false, 0.5)]
     [InlineData(true, 60)]
     public Task A_session_with_a_corrected_start_is_billed_once(bool hasEnded, double start)

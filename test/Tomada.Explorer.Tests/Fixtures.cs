@@ -1,2 +1,0 @@
-[assembly: AssemblyFixture(typeof(OneCompany))]
-[assembly: FullCheck]

@@ -1,0 +1,189 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Sqlite;
+using Tomada.OcpiSimulator;
+using static Tomada.Golden.Tests.StoredCompanies;
+
+namespace Tomada.Golden.Tests;
+
+/// <summary>Today's nodes keep the bills, invoices and fees of a release, and add to them.
+/// </summary>
+public class MoneyTests
+{
+    private const string MoneyArchive = "money.tar.br";
+    private const string Fees = "session-history?fees=true";
+
+    /// <summary>The cents that the eMSP's drivers owe for each month.</summary>
+    private static readonly int[] s_bills =
+    [
+        // Three sessions and two fees.
+        2_750 + 2_554 + 2_244 + (2 * 330),
+
+        // A session, half of an earlier one refunded, two fees, and a part of an earlier fee.
+        5_500 - 1_375 + (2 * 330) - 220,
+
+        // A session, two late ones, two fees, and what remains of a third.
+        825 + 1_100 + 1_375 + (2 * 330) + 220,
+    ];
+
+    public static TheoryData<string> Releases => Release.With(MoneyArchive);
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    /// <summary>A migration that meets no row would pass the other tests untested.</summary>
+    [Theory]
+    [MemberData(nameof(Releases))]
+    public void The_stored_tables_have_rows(string release)
+    {
+        (string File, string Tables)[] expected =
+        [
+            ("br-aaa/drivers.db", "bill_lines outside_lines outside_debts outside_parties"),
+            ("br-bbb/drivers.db", "bill_lines bill_credits bill_exports"),
+            ("br-aaa/node.db", "station_watches cpo_fees cpo_fee_checks lost_times"),
+            ("br-aaa/ocpi.db", "leg_watches emsp_cdrs"),
+            ("br-aaa/bank.db", "entries"),
+            ("br-aaa/ocpp/gateway.db", "records finished_transactions"),
+        ];
+        using Unpacked files = Release.Of(release).Unpack(MoneyArchive);
+        Assert.Empty(
+            from each in expected
+            from table in each.Tables.Split(' ')
+            where CountRows(files[each.File], table) == 0
+            select $"{each.File}: {table}");
+    }
+
+    [Theory]
+    [MemberData(nameof(Releases))]
+    public async Task Nodes_return_the_stored_money_and_bill_the_running_transactions(
+        string release)
+    {
+        await using StoredCompanies stored = new(release, MoneyArchive);
+        SimulatedBackend partner = await stored.StartBackendAsync("fr-abc", BackendRoles.Emsp);
+        await stored.StartAsync(stored.Cpo, stored.Emsp);
+        await TestNetwork.ReadyAsync([stored.Cpo, stored.Emsp], Stop);
+
+        await StoredResponses.AssertSameAsync(stored, stored.Cpo);
+        await StoredResponses.AssertSameAsync(stored, stored.Emsp);
+        Assert.Equal(
+            [
+                "de-xyz 1000 of 2332 OVERDUE", "fr-abc 6897 of 6897 PAID",
+                "de-xyz 0 of 4466 DUE", "fr-abc 0 of 3201 DUE",
+            ],
+            await ReadPaymentsAsync(stored));
+        Assert.Equal(s_bills, await ReadBillsAsync(stored));
+        await AssertTransactionsAreBilledAsync(stored, partner);
+        await AssertPartnerMonthsContinueAsync(stored);
+    }
+
+    /// <summary>Three days are too few for a lost time, so only the stored watches find the fees.
+    /// </summary>
+    [Theory]
+    [MemberData(nameof(Releases))]
+    public async Task The_fees_of_reservations_that_pass_during_the_upgrade_are_credited(
+        string release)
+    {
+        await using StoredCompanies stored = new(release, MoneyArchive, minutesLater: 3 * 24 * 60);
+        await stored.StartAsync(stored.Cpo, stored.Emsp);
+        await TestNetwork.ReadyAsync([stored.Cpo, stored.Emsp], Stop);
+
+        foreach (string name in (string[])["undecided", "station-tomorrow", "backend-tomorrow"])
+        {
+            await Eventually.UntilAsync(
+                () => FindFeeAsync(stored, name), fee => fee.Text("state") == "CREDITED", name);
+        }
+
+        Assert.Equal(330, (await FindFeeAsync(stored, "open"))!["amount"].Number("amount"));
+
+        // The stored check finds a second fee that staff must lower. The health check reports
+        // these only after ten minutes.
+        await Eventually.UntilAsync(
+            () => CountRows(Path.Combine(stored.Cpo.Data, "node.db"), "cpo_fee_checks") == 0);
+        await Eventually.UntilAsync(
+            () => CountRows(Path.Combine(stored.Cpo.Data, "node.db"), "cpo_fees") == 2);
+    }
+
+    [Theory]
+    [MemberData(nameof(Releases))]
+    public async Task The_shipped_events_restore_the_months_after_the_backup(string release)
+    {
+        await using StoredCompanies stored = new(release, MoneyArchive);
+        await stored.RestoreCpoAsync("--events", stored["events"]);
+        await stored.StartAsync(stored.Cpo, stored.Emsp);
+
+        // The blocks after the backup come from the other member.
+        long height = (long)(await stored.Emsp.StatusAsync(Stop))["height"]!;
+        await Eventually.UntilAsync(
+            () => stored.Cpo.StatusAsync(Stop), status => (long)status["height"]! >= height);
+        await Eventually.UntilAsync(
+            () => ControlAsync(stored.Cpo, "session-history"), list => (bool)list["complete"]!);
+
+        Assert.True((bool)(await ControlAsync(stored.Cpo, "restore"))["isComplete"]!);
+        await StoredResponses.AssertRestoredAsync(stored);
+    }
+
+    private static async Task AssertTransactionsAreBilledAsync(
+        StoredCompanies stored, SimulatedBackend partner)
+    {
+        int meterStart = (int)stored.Facts["meterStart"]!;
+        await using OcppCharger charger = await stored.ConnectChargerAsync();
+
+        await stored.StopAsync(charger, "cardTransaction", meterStart + 2_000);
+        await stored.StopAsync(charger, "partnerTransaction", meterStart + 1_000);
+
+        // With tax, the driver pays 2.75 for a kWh, and the partner 3.30.
+        int[] bills = await Eventually.UntilAsync(
+            () => ReadBillsAsync(stored), totals => totals[^1] != s_bills[^1]);
+        Assert.Equal([.. s_bills[..^1], s_bills[^1] + 550], bills);
+        JsonObject cdr = await partner.Emsp.Cdrs.WaitForAsync(x => x.Number("total_energy") == 1);
+        Assert.Equal(3.30m, cdr["total_cost"].Number("incl_vat"));
+
+        // A partner would pay a CDR twice that comes again, or that it pulls with another ID.
+        Assert.Single(partner.Emsp.Cdrs.All());
+        await partner.PullAsync("cdrs");
+        Assert.Subset(
+            stored.Facts.Items("partnerCdrs").Append(cdr).Select(x => x.Text("id")).ToHashSet(),
+            partner.Emsp.Cdrs.All().Select(each => each.Text("id")).ToHashSet());
+        Assert.True(partner.Emsp.Cdrs.Count > 1, "the partner has pulled a stored CDR");
+    }
+
+    /// <summary>Settles the overdue rest, and issues the draft.</summary>
+    private static async Task AssertPartnerMonthsContinueAsync(StoredCompanies stored)
+    {
+        JsonNode overdue = (await ControlAsync(stored.Cpo, "outside")).Items("payments")
+            .Single(each => each.Text("state") == "OVERDUE");
+        string month = $"{stored.Facts["months"]![1]}".Replace("-", "", StringComparison.Ordinal);
+
+        await ControlAsync(
+            stored.Cpo, "outside/payments", $$"""{"reference": "{{overdue["reference"]}}"}""");
+        JsonNode invoices = await ControlAsync(stored.Cpo, $"invoices/{month}/issued", "{}");
+
+        Assert.Contains("de-xyz 2332 of 2332 PAID", await ReadPaymentsAsync(stored));
+        Assert.Equal(
+            [("de-xyz", 4_466), ("fr-abc", 3_201)],
+            from each in invoices.Items("items")
+            where each["issuedOn"] is not null
+            select (each.Text("buyer"), (int)each["amounts"]!["total"]!["amount"]!));
+    }
+
+    private static Task<int[]> ReadBillsAsync(StoredCompanies stored) =>
+        Task.WhenAll(stored.Facts["months"]!.AsArray().Select(async month =>
+            (await ControlAsync(stored.Emsp, $"driver-bills?month={month}")).Items("totals")
+                .Sum(each => (int)each["total"]!["amount"]!)));
+
+    private static async Task<string[]> ReadPaymentsAsync(StoredCompanies stored) =>
+    [
+        .. from each in (await ControlAsync(stored.Cpo, "outside")).Items("payments")
+           orderby each.Number("period"), each.Text("party")
+           select $"{each["party"]} {each["paid"]!["amount"]} of {each["total"]!["amount"]} "
+               + each["state"],
+    ];
+
+    private static async Task<JsonNode?> FindFeeAsync(StoredCompanies stored, string name) =>
+        (await ControlAsync(stored.Emsp, Fees)).Items("items")
+            .SingleOrDefault(each => each.Text("id") == stored.Facts["fees"].Text(name));
+
+    private static long CountRows(string file, string table)
+    {
+        using SqliteConnection db = SqliteFiles.Connect(file, SqliteOpenMode.ReadWrite);
+        return db.Number($"SELECT count(*) FROM {table}");
+    }
+}

@@ -1,0 +1,210 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using Tomada.Charging;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Cpo;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Reservations;
+using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming;
+using Tomada.Node.Sqlite;
+using Tomada.OcpiSimulator;
+
+namespace Tomada.Node.Ocpi.Tests.Scenes;
+
+/// <summary>The simulated CPO backend, connected by OCPI.</summary>
+internal sealed class BackendWorld : SceneWorld
+{
+    private SimulatedBackend _backend = null!;
+    private OcpiBridge _bridge = null!;
+    private Supervisor _tasks = null!;
+
+    protected override TimeProvider SessionClock => Time;
+
+    public override void Pass(TimeSpan time)
+    {
+        base.Pass(time);
+        _bridge.Module<ReservationsModule>().Wake(Id);
+    }
+
+    public override async Task ChargeAsync()
+    {
+        LegSecret secret = new(Id, Leg.Request.Evse, PlugCode.SecretOf(Code));
+        OrderResult started =
+            await Calls.Start!(Emsp, new StartCall(secret.Evse, null, null, secret), Stop);
+        Assert.True(started.Code == ReplyCode.Ok, started.Why);
+        SimulatedSession session = await _backend.Cpo.WaitForSessionAsync(_ => true);
+        await session.ChargeAsync(EnergyWh / 1_000m);
+        await session.StopAsync();
+    }
+
+    /// <summary>Sends a start whose result the backend posts after ten seconds.</summary>
+    public async Task<OrderResult> StartSlowlyAsync(string result)
+    {
+        _backend.Intercept = request => Task.FromResult(request.Module != "commands"
+            ? null
+            : OcpiSimulator.OcpiReply.Ok(new JsonObject { ["result"] = "ACCEPTED" }));
+        int before = CommandsSent().Count();
+        LegSecret secret = new(Id, Leg.Request.Evse, PlugCode.SecretOf(Code));
+        Task<OrderResult> started = Calls.Start!(Emsp, new(secret.Evse, null, null, secret), Stop);
+        await _backend.WaitAsync(() => CommandsSent().Count() > before);
+        Pass(TimeSpan.FromSeconds(10));
+        string id = CommandsSent().Last().Body.Text("response_url")!.Split('/')[^1];
+        JsonObject body = new() { ["result"] = result };
+        (await _backend.SendAsync(
+            HttpMethod.Post, "commands", $"START_SESSION/{id}", body, "SENDER")).EnsureSuccess();
+        return await started;
+
+        IEnumerable<ReceivedRequest> CommandsSent() =>
+            _backend.Requests.Where(each => each.Module == "commands");
+    }
+
+    /// <summary>A backend hides its stations, so their queue shows only as missing pushes.
+    /// </summary>
+    public override async Task ChargeOfflineAsync()
+    {
+        _backend.Quirks = Quirks.NoPush;
+        await ChargeAsync();
+        _backend.Quirks = default;
+        await ShowAsync(EvseStatus.Unknown);
+    }
+
+    /// <summary>Charges in the window, and reports that only after the no-show fee.</summary>
+    /// <param name="isArchived">Whether the fee is in a batch that arrives after the CDR.</param>
+    /// <returns>The state of the fee.</returns>
+    public async Task<PenaltyState?> ReportTooLateAsync(bool isArchived)
+    {
+        JsonObject cdr = await ChargeUnreportedAsync();
+        BatchContent? batch = isArchived ? await ArchiveAsync() : null;
+        _backend.Quirks = default;
+        (await _backend.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
+        if (batch is not null)
+        {
+            Assert.Single(_bridge.Context.Problems.List(null, ChargeIntake.WaitingProblem));
+            Receive(batch);
+
+            // A round reads only the database, as it does after a restart.
+            await _bridge.Module<ChargingModule>().RunRoundAsync(Stop);
+        }
+
+        await Eventually.UntilAsync(
+            () => _bridge.Context.Problems.List(null, ChargeIntake.WaitingProblem).Count == 0);
+        return await WaitForFeeAsync();
+    }
+
+    /// <summary>Reports too late, while the ledger rejects credits during a netting.</summary>
+    /// <returns>The state of the fee after the next attempt.</returns>
+    public async Task<PenaltyState?> ReportDuringNettingAsync()
+    {
+        JsonObject cdr = await ChargeUnreportedAsync();
+        _backend.Quirks = default;
+        Fail = body => body is CreditCdr
+            ? new Submission(default, Outcome.Refused(ReasonCode.PeriodStillNetted, 1), null)
+            : null;
+
+        (await _backend.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
+
+        Assert.Single(Service.Store.ListFees());
+        Assert.Empty(_bridge.Context.Problems.List(null, NoShowFees.Problem));
+        Fail = _ => null;
+        return await WaitForFeeAsync();
+    }
+
+    /// <summary>Lets a CDR without a reference disprove a fee, as an offline start would.</summary>
+    /// <returns>The state of the fee, whose batch arrives after the CDR.</returns>
+    public async Task<PenaltyState?> ReportOfflineStartAsync()
+    {
+        DateTimeOffset start = Time.GetUtcNow().AddMinutes(1);
+        await StayAwayAsync();
+        Assert.Equal(new Amounts(Fee: 300), await SettleAsync());
+        BatchContent batch = await ArchiveAsync();
+        Charge charge = new(
+            default, OcpiParty.Of(Cpo), null, EvseOf(1), default, null, "card", null, start, start,
+            IsEnded: true, Emsp);
+
+        await NoShowFees.CreditAsync(
+            _bridge.Context, Service.LateHolders, charge, new(charge.Party, true, "1", "cpo", []));
+        Assert.Single(Service.Store.ListFeeChecks());
+        Receive(batch);
+        await Service.LateHolders.RepeatAsync(Stop);
+        return await WaitForFeeAsync();
+    }
+
+    protected override async Task ConnectAsync(int evses)
+    {
+        _backend = await SimulatedBackend.StartAsync(new BackendOptions
+        {
+            Party = "BR-AAA",
+            Roles = BackendRoles.Cpo,
+            Locations = 1,
+            EvsesPerLocation = evses,
+            Time = Time,
+        });
+        JsonObject tariff = _backend.Cpo.Tariffs.Find("STANDARD")!;
+        tariff["elements"]!.AsArray().Insert(0, JsonNode.Parse("""
+            {"price_components": [{"type": "FLAT", "price": 3.00, "step_size": 1}],
+             "restrictions": {"reservation": "RESERVATION_EXPIRES"}}
+            """));
+        await _backend.Cpo.PutTariffAsync(tariff);
+
+        _bridge = CreateBridge();
+        Run(_bridge.RunAsync);
+        Assert.Null(await _bridge.Listener.StartAsync(Ports.ReserveAddress(), null, Stop));
+        OcpiConnection connection =
+            new("cpo", OcpiParty.Parse("BR-TOM"), [OcpiParty.Parse("BR-AAA")]);
+        OcpiPartner partner = await _bridge.Context.Partners.AddAsync(connection with
+        {
+            Settings = connection.Settings.Add("keeps", "promised").Add("promise-percent", "100"),
+        });
+        Assert.Null(await _bridge.BeginHandshakeAsync(
+            partner, (_backend.VersionsUrl.AbsoluteUri, _backend.TokenA)));
+        await Eventually.UntilAsync(
+            () => Ledger.State.Evses.Values.Count(each => each.IsOffered(Ledger.Now())) == evses);
+    }
+
+    protected override Task SetAsync(EvseStatus status) =>
+        _backend.Cpo.SetStatusAsync("LOC1", "LOC1-1", status.ToString().ToUpperInvariant());
+
+    protected override Task WaitForSecretAsync() => Task.CompletedTask;
+
+    protected override long CountWatches(string condition) => _bridge.Context.Database.Read(
+        db => db.Number($"SELECT count(*) FROM leg_watches WHERE {condition}"));
+
+    protected override async ValueTask CloseAsync()
+    {
+        await _bridge.DisposeAsync();
+        await _backend.DisposeAsync();
+        _tasks.Dispose();
+    }
+
+    /// <summary>Charges in the window, waits for the no-show fee, and returns the unsent CDR.
+    /// </summary>
+    private async Task<JsonObject> ChargeUnreportedAsync()
+    {
+        _backend.Quirks = Quirks.NoPush | Quirks.CdrWithoutSession;
+        LegSecret secret = new(Id, Leg.Request.Evse, PlugCode.SecretOf(Code));
+        await Calls.Start!(Emsp, new StartCall(secret.Evse, null, null, secret), Stop);
+        SimulatedSession session = await _backend.Cpo.WaitForSessionAsync(_ => true);
+        await session.ChargeAsync(EnergyWh / 1_000m);
+        JsonObject cdr = await session.StopAsync(sendCdr: false);
+        await StayAwayAsync();
+        Assert.Equal(new Amounts(Fee: 300), await SettleAsync());
+        return cdr;
+    }
+
+    private OcpiBridge CreateBridge()
+    {
+        _tasks = new Supervisor(Time, NullLogger.Instance, CancellationToken.None);
+        OcpiContext context = new(
+            OcpiDatabase.Open(Folder, OcpiModules.Tables), Desk, _tasks, NullLogger.Instance);
+        SitesModule sites = new(
+            context, evses => Handlers.Statuses.Backends = evses is null ? null : evses.Describe);
+        ChargingModule charging = new(context, sites.Evses, Service, Cards, _ => true);
+        return new OcpiBridge(
+            context, [sites, charging, new ReservationsModule(context, sites.Evses, charging)],
+            () => false);
+    }
+}

@@ -1,0 +1,84 @@
+using System.Diagnostics;
+using System.Diagnostics.Tracing;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using Xunit;
+using Xunit.Sdk;
+using Xunit.v3;
+
+namespace Tomada.Testing;
+
+/// <summary>
+/// Fails a test that uses a socket or starts a real timer, also through a helper or the product.
+/// Every project of <c>dotnet test</c> has this attribute (Directory.Build.targets).
+/// </summary>
+[AttributeUsage(AttributeTargets.Assembly)]
+public sealed class HermeticAttribute : BeforeAfterTestAttribute
+{
+    private static readonly ConditionalWeakTable<ITest, string> s_firstUses = [];
+    private static readonly Listener s_listener = new();
+
+    // It must listen before the constructor of the first test class runs.
+    public HermeticAttribute() => GC.KeepAlive(s_listener);
+
+    public override void After(MethodInfo methodUnderTest, IXunitTest test)
+    {
+        if (s_firstUses.Remove(test, out string? use))
+        {
+            Assert.Fail(use);
+        }
+    }
+
+    private static void Record(ITest test, string what) => s_firstUses.TryAdd(
+        test,
+        $"This test uses {what}. Use a fake clock and links in memory, or move the test to "
+        + $"Tomada.System.Tests.\n{new StackTrace(skipFrames: 1, fNeedFileInfo: true)}");
+
+    /// <summary>
+    /// Libraries have timers that decide nothing in a test, such as SQLite's for idle connections.
+    /// </summary>
+    private static bool IsCalledByOurCode() => new StackTrace().GetFrames()
+        .Select(frame => frame.GetMethod()?.DeclaringType)
+        .Where(type => type != typeof(HermeticAttribute) && type != typeof(Listener))
+        .FirstOrDefault(type => type?.Assembly != typeof(Timer).Assembly)
+        ?.Namespace?.StartsWith("Tomada", StringComparison.Ordinal) == true;
+
+    /// <summary>The runtime raises these events on the thread that causes them.</summary>
+    private sealed class Listener : EventListener
+    {
+        private const EventKeywords ThreadTransfers = (EventKeywords)0x10;
+        private const int TimerTransfer = 1;
+
+        protected override void OnEventSourceCreated(EventSource eventSource)
+        {
+            if (eventSource.Name == "System.Net.Sockets")
+            {
+                EnableEvents(eventSource, EventLevel.Informational);
+            }
+
+            if (eventSource.Name == "System.Diagnostics.Eventing.FrameworkEventSource")
+            {
+                EnableEvents(eventSource, EventLevel.Informational, ThreadTransfers);
+            }
+        }
+
+        protected override void OnEventWritten(EventWrittenEventArgs eventData)
+        {
+            if (TestContext.Current.Test is not { } test)
+            {
+                return;
+            }
+
+            if (eventData.EventName is "ConnectStart" or "AcceptStart")
+            {
+                Record(test, "a socket");
+            }
+
+            if (eventData is { EventName: "ThreadTransferSend", Payload: [_, TimerTransfer, ..] }
+                && IsCalledByOurCode())
+            {
+                Record(test, "a real timer");
+            }
+        }
+    }
+}

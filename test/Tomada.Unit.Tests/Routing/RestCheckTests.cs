@@ -1,0 +1,282 @@
+using System.Collections.Immutable;
+using CsCheck;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Routing.Tests;
+
+/// <summary>The check of a trip after a replacement, an extension or a cancellation.</summary>
+public class RestCheckTests
+{
+    private static readonly Gen<Highway> s_highway =
+        from gaps in Gen.Int[10, 70].Array[8, 12]
+        from plugs in Gen.Select(Gen.Int[0, gaps.Length], Gen.Int[15, 80]).Array[8, 14]
+        from soc in Gen.Int[400, 1000]
+        from via in Gen.Int[0, gaps.Length - 1]
+        from stayMinutes in Gen.Int[0, 90]
+        select new Highway(gaps, plugs, soc, via, stayMinutes);
+
+    [Fact]
+    public void An_unchanged_plan_passes_and_arrives_as_planned() => Gen.Select(
+        Gen.OneOf(Worlds.AnySpeed, s_highway.Select(highway => highway.World)),
+        Gen.Enum<Objective>()).Sample(
+        (world, objective) =>
+        {
+            TripQuery trip = world.Query with { Objective = objective };
+            PlanResult result = world.Planner().Plan(trip, Worlds.AllFree, Worlds.PriceOf);
+            foreach (TripPlan plan in (result as PlanResult.Found)?.Plans ?? [])
+            {
+                RestOfTrip rest = Check(world.Planner(), new(trip, Held(plan), Worlds.Start), plan);
+                Assert.Null(rest.Problem);
+                Assert.All(rest.Stops, stop => Assert.Null(stop.Price));
+                Assert.True(rest.Arrival <= plan.Arrival.Plus(TimeSpan.FromMinutes(2)));
+            }
+        },
+        iter: 150);
+
+    [Fact]
+    public void Every_offer_can_be_driven()
+    {
+        int[] counts = new int[3];
+        Gen.Select(s_highway, Gen.Int[0, 9], Gen.Int[-30, 240], Gen.Int[5, 90]).Sample(
+            (highway, choice, nowMinutes, stayMinutes) =>
+            {
+                World world = highway.World;
+                TripPlanner planner = world.Planner();
+                if (planner.Plan(world.Query, Worlds.AllFree, Worlds.PriceOf)
+                    is not PlanResult.Found { Best: { Stops.Length: > 0 } plan })
+                {
+                    return;
+                }
+
+                Timestamp now = Worlds.Start.Plus(TimeSpan.FromMinutes(nowMinutes));
+                foreach (ImmutableArray<ReservedStop> stops in
+                    Changes(world, Held(plan), choice % plan.Stops.Length, stayMinutes))
+                {
+                    RestQuery query = new(world.Query, stops, now) { MayMove = true };
+                    RestOfTrip rest = Check(planner, query, plan);
+                    bool isMoved = rest.Stops.Where(
+                        (stop, i) => stop.Price is not null && stops[i].Instead is null).Any();
+                    Interlocked.Increment(
+                        ref counts[rest.Problem is not null ? 0 : isMoved ? 1 : 2]);
+                    if (rest.Problem is null)
+                    {
+                        highway.Drive(query, rest);
+                        RequireReservable(query, rest, plan);
+                    }
+                }
+            },
+            iter: 200);
+
+        // The sample has warnings, offers with moved stops, and offers without.
+        Assert.All(counts, count => Assert.True(count > 50, string.Join(' ', counts)));
+    }
+
+    [Fact]
+    public void A_later_replacement_moves_the_next_stop_or_is_reported()
+    {
+        TripPlan plan = DemoRegion.Best(DemoRegion.Query);
+        PlanStop first = plan.Stops[0];
+        ImmutableArray<ReservedStop> held = Held(plan);
+
+        // The same EVSE is free again only after the driver's own window.
+        RestQuery query = new(
+            DemoRegion.Query, held.SetItem(0, held[0] with { Instead = first.Evse }),
+            DemoRegion.Departure);
+        RestOfTrip kept = Check(DemoRegion.Planner, query, plan);
+        Assert.Equal(new RestProblem(RestProblemKind.Late, 1), kept.Problem);
+        Assert.Null(kept.Arrival);
+
+        RestOfTrip moved = Check(DemoRegion.Planner, query with { MayMove = true }, plan);
+        Assert.Null(moved.Problem);
+        Assert.True(moved.Stops[1].Window.From > plan.Stops[1].Window.From);
+        Assert.True(moved.Arrival > plan.Arrival.Plus(RoutingLimits.SlackAfter));
+
+        // The estimate is for the planned energy, not for the much higher limit.
+        Assert.InRange(moved.Stops[0].EnergyWh - first.EnergyWh, 0, 100);
+        Assert.Equal(
+            Worlds.PriceOf(first.Evse, moved.Stops[0].EnergyWh, default), moved.Stops[0].Price);
+    }
+
+    [Theory]
+    [InlineData(1000, null, null)]
+    [InlineData(700, RestProblemKind.LowBattery, 29)]
+    [InlineData(600, RestProblemKind.OutOfRange, null)]
+    public void Without_its_stop_a_car_arrives_runs_low_or_runs_out(
+        int socPermille, RestProblemKind? kind, int? leftPermille)
+    {
+        // 150 km take 20,102 of 30,000 Wh.
+        World world = new Highway([75, 75], [(1, 50)], socPermille, 0, 0).World;
+        RestOfTrip rest = Check(world.Planner(), new(world.Query, [], Worlds.Start), null);
+        Assert.Equal((kind, leftPermille), (rest.Problem?.Kind, rest.Problem?.SocPermille));
+        Assert.Equal(kind == RestProblemKind.OutOfRange, rest.Arrival is null);
+    }
+
+    [Fact]
+    public void A_check_begins_at_the_stop_where_the_car_charges_and_counts_a_longer_stay()
+    {
+        TripPlan plan = DemoRegion.Best(DemoRegion.Query);
+        ImmutableArray<ReservedStop> held = Held(plan);
+        TimeWindow window = held[0].Window;
+        TripQuery trip =
+            DemoRegion.Query with { StartSocPermille = plan.Stops[0].ArrivalSocPermille };
+        RestQuery query = new(trip, held, window.Until) { IsStarted = true };
+        Assert.Null(Check(DemoRegion.Planner, query, plan).Problem);
+
+        ReservedStop longer = held[0] with { StayUntil = window.Until.Plus(TimeSpan.FromHours(1)) };
+        query = query with { Stops = held.SetItem(0, longer) };
+        Assert.Equal(
+            new RestProblem(RestProblemKind.Late, 1),
+            Check(DemoRegion.Planner, query, plan).Problem);
+    }
+
+    private static ImmutableArray<ReservedStop> Held(TripPlan plan) =>
+    [
+        .. plan.Stops.Select(stop => new ReservedStop(
+            stop.Evse, stop.Window, stop.EnergyWh + 4_500, stop.DepartureSocPermille,
+            plan.Vias.Count(via => via.Arrival <= stop.Arrival))),
+    ];
+
+    private static IEnumerable<ImmutableArray<ReservedStop>> Changes(
+        World world, ImmutableArray<ReservedStop> held, int at, int stayMinutes)
+    {
+        ReservedStop stop = held[at];
+        Timestamp until = stop.Window.Until.Plus(TimeSpan.FromMinutes(stayMinutes));
+        yield return held.RemoveAt(at);
+        yield return held.SetItem(at, stop with
+        {
+            Window = stop.Window with { Until = until },
+            StayUntil = until,
+            LimitWh = stop.LimitWh + 5_000,
+            ExtraWh = 5_000,
+        });
+        foreach (ChargingSite site in world.Sites)
+        {
+            yield return held.SetItem(at, stop with { Instead = site.Evses[0].Id });
+        }
+    }
+
+    private static RestOfTrip Check(TripPlanner planner, RestQuery query, TripPlan? reserved)
+    {
+        PlannerView view = new(evse => Booked(reserved, evse), Worlds.PriceOf);
+        RestOfTrip? rest = planner.Check(query, view, out PlanResult.InvalidQuery? why);
+        Assert.True(rest is not null, why?.Why);
+        return rest;
+    }
+
+    private static List<TimeWindow> Booked(TripPlan? plan, EvseId evse) =>
+        [.. (plan?.Stops ?? []).Where(stop => stop.Evse == evse).Select(stop => stop.Window)];
+
+    /// <summary>The new windows must pass the ledger's rules as one trip.</summary>
+    private static void RequireReservable(RestQuery query, RestOfTrip rest, TripPlan plan)
+    {
+        Timestamp earliest = query.Now.Plus(TimeSpan.FromMinutes(1));
+        foreach ((RestStop stop, ReservedStop held) in rest.Stops.Zip(query.Stops))
+        {
+            if (stop.Price is null)
+            {
+                Assert.Equal((held.Evse, held.Window), (stop.Evse, stop.Window));
+                Assert.InRange(stop.EnergyWh, 0, held.LimitWh);
+                continue;
+            }
+
+            Assert.True(stop.Window.From >= earliest);
+            Assert.Equal(0, stop.Window.From.UnixMs % 300_000);
+            Assert.Equal(0, stop.Window.Until.UnixMs % 300_000);
+            Assert.DoesNotContain(Booked(plan, stop.Evse), stop.Window.Overlaps);
+            earliest = stop.Window.Until;
+        }
+    }
+
+    /// <summary>One level road at 90 km/h. It is driven here without the planner's code.</summary>
+    private sealed record Highway(
+        int[] GapsKm, (int Place, int Kw)[] Plugs, int SocPermille, int Via, int StayMinutes)
+    {
+        private const double WhPerKm = 50 + (90 * 0.9 * 0.9) + (1_000 / 90.0);
+        private const double MinutesPerKm = 60 / 90.0;
+        private const double ToleranceWh = 10;
+        private const double ToleranceMinutes = 0.1;
+
+        public World World => new(
+            Worlds.Graph(GapsKm.Length + 1, GapsKm.Select((km, i) => new Road(
+                Worlds.Id(i), Worlds.Id(i + 1), "BR-1", km * 1000, 90, false, default))),
+            [.. Plugs.Select((plug, i) => Worlds.Site(
+                i, plug.Place, ConnectorStandard.Iec62196T2Combo, plug.Kw * 1000))],
+            Worlds.Query(GapsKm.Length, SocPermille) with
+            {
+                Vias = Via == 0 ? [] : [new(Worlds.Id(Via), TimeSpan.FromMinutes(StayMinutes))],
+            });
+
+        /// <summary>Follows an offer, and fails if time or battery do not suffice.</summary>
+        public void Drive(RestQuery query, RestOfTrip offer)
+        {
+            (int place, double minute, double wh) = (0, 0, 30.0 * SocPermille);
+            double now = MinuteOf(query.Now);
+            bool isViaAhead = Via > 0;
+            Assert.Equal(query.Stops.Length, offer.Stops.Length);
+            foreach ((RestStop stop, ReservedStop held) in offer.Stops.Zip(query.Stops))
+            {
+                PassVia(held.ViasBefore > 0);
+                int old = PlugOf(held.Evse).Place;
+                bool wasReachable = wh >= KmBetween(place, old) * WhPerKm;
+                while (held.Instead is not null && wasReachable && minute < now && place != old)
+                {
+                    GoTo(place + Math.Sign(old - place), 0);
+                }
+
+                minute = held.Instead is null ? minute : Math.Max(minute, now);
+                (int site, int kw) = PlugOf(stop.Evse);
+                GoTo(site, site == place ? 0 : 3_000);
+                minute = Math.Max(minute + 3, Math.Max(MinuteOf(stop.Window.From), now));
+                for (double left = stop.EnergyWh; left > 0; left -= 20)
+                {
+                    double stepWh = Math.Min(left, 20);
+                    minute += stepWh / Math.Min(kw * 1000, CarW(wh + (stepWh / 2))) * 60;
+                    wh += stepWh;
+                }
+
+                Assert.InRange(wh, 0, 30_000 + ToleranceWh);
+                Assert.True(minute <= MinuteOf(stop.Window.Until) + ToleranceMinutes);
+                Assert.True(minute + 2 <= MinuteOf(stop.Departure) + ToleranceMinutes);
+                Assert.False(stop.Price is null && stop.Departure < held.StayUntil);
+                minute = MinuteOf(stop.Departure);
+            }
+
+            PassVia(true);
+            GoTo(GapsKm.Length, 3_000);
+            Assert.Equal(minute, MinuteOf(offer.Arrival!.Value), ToleranceMinutes);
+            Assert.Equal(wh / 30, offer.ArrivalSocPermille!.Value, 1.5);
+
+            void PassVia(bool isDue)
+            {
+                if (isViaAhead && isDue)
+                {
+                    GoTo(Via, 3_000);
+                    (minute, isViaAhead) = (minute + StayMinutes, false);
+                }
+            }
+
+            void GoTo(int next, double leastWh)
+            {
+                int km = KmBetween(place, next);
+                (place, minute, wh) = (next, minute + (km * MinutesPerKm), wh - (km * WhPerKm));
+                Assert.True(wh >= leastWh - ToleranceWh, $"{wh} Wh at place {next}");
+            }
+        }
+
+        private static double MinuteOf(Timestamp time) => time.Since(Worlds.Start).TotalMinutes;
+
+        private static double CarW(double wh) => wh switch
+        {
+            < 12_000 => 40_000 + (wh / 12_000 * 10_000),
+            < 24_000 => 50_000 - ((wh - 12_000) / 12_000 * 25_000),
+            _ => 25_000 - ((wh - 24_000) / 6_000 * 20_000),
+        };
+
+        private int KmBetween(int one, int other) =>
+            GapsKm[Math.Min(one, other)..Math.Max(one, other)].Sum();
+
+        private (int Place, int Kw) PlugOf(EvseId evse) => Plugs
+            .Where((_, i) => evse == Worlds.Site(i, 0, default, 0).Evses[0].Id).Single();
+    }
+}
