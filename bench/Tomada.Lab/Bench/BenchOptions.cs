@@ -64,7 +64,7 @@ internal sealed record BenchOptions(
     public static readonly TimeSpan FailoverMax = TimeSpan.FromSeconds(5);
 
     /// <summary>For a system to start; three processes share two cores.</summary>
-    public static readonly TimeSpan StartMax = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan StartMax = TimeSpan.FromSeconds(60);
 
     /// <summary>The program of the nodes; null for this build.</summary>
     public FileInfo? Program { get; init; }

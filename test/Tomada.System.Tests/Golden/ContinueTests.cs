@@ -55,7 +55,7 @@ public class ContinueTests
         CheckLevel.RequireLong(unless: name is "1f07707" or ReleasedProgram.Latest);
         Release release = Release.Of(name);
         using Unpacked unpacked = release.Unpack();
-        using CancellationTokenSource patience = new(2 * Waiting.TestMs);
+        using CancellationTokenSource patience = new(3 * Waiting.TestMs);
         CancellationToken stop = patience.Token;
         DateTimeOffset nextDay = release.Network[^1].After.Time.ToDateTimeOffset().AddDays(1);
         Company[] all = StoredNodes.Prepare(unpacked, StartupHook.ShiftedClock.StartAt(nextDay));

@@ -25,7 +25,7 @@ public sealed class CarTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _network.DisposeAsync();
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = 2 * Waiting.TestMs)]
     public async Task A_script_plans_reserves_drives_charges_and_proves_its_trip()
     {
         CheckLevel.RequireLong();

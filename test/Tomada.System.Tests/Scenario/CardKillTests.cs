@@ -24,7 +24,7 @@ public sealed class CardKillTests : IAsyncDisposable
     public Task Card_sessions_with_every_process_killed_once_are_each_billed_once() =>
         RunAsync(chargers: 6, rounds: 8, kills: 4).WaitAsync(TestContext.Current.CancellationToken);
 
-    [Fact(Timeout = 3 * Waiting.TestMs)]
+    [Fact(Timeout = 6 * Waiting.TestMs)]
     public Task A_thousand_card_sessions_with_random_kills_give_a_thousand_correct_CDRs()
     {
         CheckLevel.RequireLong();

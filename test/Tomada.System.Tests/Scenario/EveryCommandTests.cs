@@ -27,7 +27,7 @@ public sealed partial class EveryCommandTests(OutsideNetwork network)
         Assert.Empty(commands.Except(called));
     }
 
-    [Fact(Timeout = 2 * Waiting.TestMs)]
+    [Fact(Timeout = 4 * Waiting.TestMs)]
     public async Task Every_command_works()
     {
         Packages.OnlyWithNative();

@@ -22,7 +22,7 @@ public sealed class OcpiKillTests : IAsyncDisposable
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 3 * Waiting.TestMs)]
+    [Fact(Timeout = 6 * Waiting.TestMs)]
     public Task A_thousand_sessions_with_random_kills_give_one_equal_CDR_each_at_both_backends()
     {
         CheckLevel.RequireLong();

@@ -10,7 +10,7 @@ namespace Tomada.Scenario.Tests;
 public sealed partial class PackageTests(OutsideNetwork network)
     : IClassFixture<OutsideNetwork>
 {
-    private const int TestMs = 2 * Waiting.TestMs;
+    private const int TestMs = 4 * Waiting.TestMs;
 
     private const string Data = "/var/lib/tomada";
 

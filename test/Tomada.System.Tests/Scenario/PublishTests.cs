@@ -30,7 +30,7 @@ public sealed class PublishTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _network.DisposeAsync();
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = 2 * Waiting.TestMs)]
     public async Task A_feed_is_published_once_and_serves_when_an_owner_stays_silent()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;

@@ -10,7 +10,7 @@ namespace Tomada.Scenario.Tests;
 /// </summary>
 public sealed class ReleaseTests : IAsyncLifetime
 {
-    private const int TestMs = 2 * Waiting.TestMs;
+    private const int TestMs = 4 * Waiting.TestMs;
     private const int LeftBehind = 1;
 
     private readonly List<Company> _newcomers = [];

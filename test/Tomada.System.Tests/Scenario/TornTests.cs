@@ -15,7 +15,7 @@ public sealed class TornTests : IAsyncDisposable
     private const int StartsMax = 3;
     private const int Configuration = 3;
     private const int Disk = 5;
-    private const int TestMs = Waiting.TestMs;
+    private const int TestMs = 2 * Waiting.TestMs;
 
     private readonly OutsideNetwork _network = new();
     private readonly List<Acknowledged> _answers = [];

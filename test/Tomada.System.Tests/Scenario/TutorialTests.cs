@@ -10,7 +10,7 @@ namespace Tomada.Scenario.Tests;
 public sealed class TutorialTests(OutsideNetwork network)
     : IClassFixture<OutsideNetwork>
 {
-    private const int TutorialMs = 2 * Waiting.TestMs;
+    private const int TutorialMs = 3 * Waiting.TestMs;
 
     private const string Bill = "02e73814a10a/1/1  2026-12-26 15:24  53.88 BRL  accepted\n";
 

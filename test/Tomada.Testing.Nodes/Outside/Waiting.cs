@@ -6,5 +6,5 @@ internal static class Waiting
     /// <summary>
     /// Longest a test may take, in ms: generous, for a machine that does other things.
     /// </summary>
-    public const int TestMs = 600_000;
+    public const int TestMs = 300_000;
 }
