@@ -119,6 +119,7 @@ internal sealed class DebtModel
                 (charge.Asked, charge.IsAccepted) = (ended.Owed.Amount, true);
                 (charge.Admitted, charge.HasOldDispute) = (null, false);
                 charge.WasDecidedBySilence = cause is null;
+                charge.MembersAtVerdict = [.. after.Members.Keys];
                 break;
             case PeriodCutOff cut:
                 Close(cut.Period, after.Rules);

@@ -146,8 +146,9 @@ internal sealed class GuaranteeChecks(History history, Market market)
             "an honest CPO is owed the price of its session",
             detail);
 
-        // Without a third member, nobody can judge a price.
-        bool hasJudge = state.Members.Keys.Except([sale.Home, sale.Owner]).Any();
+        // Without a third member, nobody can judge a price. One that joins later comes too late.
+        IEnumerable<CompanyId> members = charge.MembersAtVerdict ?? state.Members.Keys;
+        bool hasJudge = members.Except([sale.Home, sale.Owner]).Any();
         guarantee.Require(
             sale.Home == selfish || charge.Asked <= sale.Fair || !hasJudge,
             "an honest eMSP owes no more than the price of its session",

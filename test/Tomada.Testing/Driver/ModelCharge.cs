@@ -32,6 +32,9 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
     /// <summary>Whether a deadline ended its last dispute.</summary>
     public bool WasDecidedBySilence { get; set; }
 
+    /// <summary>The members when its last dispute ended. Null if none has ended.</summary>
+    public CompanyId[]? MembersAtVerdict { get; set; }
+
     public bool IsRevoked { get; set; }
 
     /// <summary>Its session's new CDR.</summary>

@@ -48,6 +48,7 @@ public class DriverTests(ITestOutputHelper output)
     [InlineData(711266898285)]
     [InlineData(466283041100)]
     [InlineData(180778066020)]
+    [InlineData(664095169941)]
     public void A_history_that_once_failed_passes(long seed) =>
         Assert.True(Run(History.Of(seed)) > 0);
 
