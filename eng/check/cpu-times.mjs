@@ -1,6 +1,6 @@
 // Prints the CPU time and the elapsed time of each test class, including the processes that it starts.
-// Use it to choose a test's level. It needs Linux and the build of ./check.
-// Usage: node eng/check/cpu-times.mjs PROJECT [--each-test] [XUNIT_OPTION ...]
+// Use it to find costly tests. It needs Linux and the build of ./check.
+// Usage: node eng/check/cpu-times.mjs Unit|Billing|Fuzz|System [--each-test] [XUNIT_OPTION ...]
 import { spawn } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { createInterface } from "node:readline";

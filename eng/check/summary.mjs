@@ -1,11 +1,12 @@
-// Adds up the reports of ./check, lists skips by reason, shows each failure, and prints the closing line.
+// Adds up the reports of ./check, and prints the CPU times, the skips, the failures and the closing line.
 // Usage: node eng/check/summary.mjs RESULTS_FOLDER
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { formatShares } from "./cpu-shares.mjs";
 
 /**
- * @typedef {{ name: string, status: string, message?: string }} Result
+ * @typedef {{ name: string, status: string, message?: string, duration?: number }} Result
  * @typedef {{ results: { tests: (Result & { trace?: string })[] } }} XunitReport
  * @typedef {{ fullName: string, status: string, failureMessages: string[] }} VitestTest
  * @typedef {{ testResults: { assertionResults: VitestTest[] }[] }} VitestReport
@@ -15,6 +16,7 @@ import { stripVTControlCharacters } from "node:util";
  */
 
 const linesMax = 30;
+const preparations = ["setup", "build", "coverage-report"];
 const folder = process.argv[2];
 const files = readdirSync(folder);
 const read = (/** @type {string} */ file) => readFileSync(join(folder, file), "utf8");
@@ -22,8 +24,10 @@ const linesOf = (text = "") => stripVTControlCharacters(text).split("\n").filter
 
 /** @type {(report: XunitReport) => Result[]} */
 function fromXunit({ results }) {
-  return results.tests.map(({ name, status, message = "", trace = "" }) => ({
-    name, status, message: `${message}\n${trace}`,
+  // A pending test belongs to another step: it is explicit, or this step runs only explicit tests.
+  const selected = results.tests.filter(({ status }) => status !== "pending");
+  return selected.map(({ name, status, duration, message = "", trace = "" }) => ({
+    name, status, duration, message: `${message}\n${trace}`,
   }));
 }
 
@@ -64,21 +68,32 @@ function readReport(/** @type {string} */ file) {
  * @returns {Result[]}
  */
 function readStep(/** @type {string} */ step) {
-  const tests = files.filter((file) => [".", "-"].some((next) => file.startsWith(step + next))).flatMap(readReport);
+  const own = files.filter((file) => [".", "-"].some((next) => file.startsWith(step + next)));
+  const tests = own.flatMap(readReport);
   const hasFailed = files.includes(`${step}.failed`);
   if (hasFailed && !tests.some(({ status }) => status === "failed")) {
     const message = linesOf(read(`${step}.log`)).slice(-linesMax).join("\n");
     return [...tests, { name: `the step ${step}`, status: "failed", message }];
   }
-  if (files.includes(`${step}.xunit.json`) && tests.length === 0) {
+  if (own.some((file) => file.endsWith(".xunit.json")) && tests.length === 0) {
     const message = "No test matched. Check the filter, or add --full.";
     return [{ name: `the step ${step}`, status: "failed", message }];
   }
-  if (["setup", "build", "coverage-report"].includes(step)) return tests;
+  if (preparations.includes(step)) return tests;
   return tests.length > 0 ? tests : [{ name: step, status: "passed" }];
 }
 
-const results = files.filter((file) => file.endsWith(".log")).flatMap((file) => readStep(file.slice(0, -4)));
+function readCpuSeconds(/** @type {string} */ step) {
+  if (preparations.includes(step) || !files.includes(`${step}.time`)) return 0;
+  const [, user = 0, system = 0] = (linesOf(read(`${step}.time`)).at(-1) ?? "").split(" ").map(Number);
+  return user + system;
+}
+
+const steps = files.filter((file) => file.endsWith(".log")).map((file) => file.slice(0, -4))
+  .map((name) => ({ name, cpuSeconds: readCpuSeconds(name), tests: readStep(name) }));
+for (const line of formatShares(steps)) console.log(line);
+
+const results = steps.flatMap(({ tests }) => tests);
 const passed = results.filter(({ status }) => status === "passed");
 const failed = results.filter(({ status }) => status === "failed");
 const skipped = results.filter(({ status }) => status !== "passed" && status !== "failed");
