@@ -11,8 +11,10 @@ namespace Tomada.Faults.Runs;
 /// <param name="Standbys">How many of them have a standby.</param>
 /// <param name="Seed">The seed of the workload and of packet loss.</param>
 /// <param name="Duration">No round starts after this time. Null runs all rounds.</param>
+/// <param name="KeepsLoad">Whether the drivers keep their pace while nodes catch up.</param>
 public sealed record FaultOptions(
-    string Folder, int Companies, int Standbys, int Seed, TimeSpan? Duration = null);
+    string Folder, int Companies, int Standbys, int Seed, TimeSpan? Duration = null,
+    bool KeepsLoad = false);
 
 /// <summary>Runs rounds of faults against real nodes under load. It needs a sandbox.</summary>
 public sealed class FaultRun
@@ -94,7 +96,7 @@ public sealed class FaultRun
         _log($"Starting {_options.Companies} companies, {_options.Standbys} with a standby");
         await _cluster.StartAsync(stop);
         await using Workload workload = await Workload.StartAsync(_cluster, _options.Seed, stop);
-        workload.IsEased = true;
+        workload.IsEased = !_options.KeepsLoad;
         await Task.WhenAll(WithStandby.Select(each => Operator.CreateStandbyAsync(each, stop)));
         workload.IsEased = false;
         await workload.ProgressAsync(_cluster.Sites.Take(1).ToList(), stop);
@@ -143,7 +145,7 @@ public sealed class FaultRun
             Pacing.HoldAsync(round.Hold, stop),
             Probe.DecideAsync(Unaffected(aimed), $"during round {number}", stop));
         long healed = Stopwatch.GetTimestamp();
-        workload.IsEased = true;
+        workload.IsEased = !_options.KeepsLoad;
         await Task.WhenAll(healings.Select(heal => heal(stop)));
         await Task.WhenAll(_cluster.Sites.Select(each => each.ReadyAsync(stop)));
         await Probe.DecideAsync(_cluster.Sites, $"after round {number}", stop);

@@ -27,19 +27,27 @@ public sealed class FaultTests
             Brief(new Takeover(0, Outage.Killed)),
             Brief(new Slips(2, new ForgottenEvents())),
         ];
-        string folder = Directory.CreateTempSubdirectory("tomada-faults-").FullName;
-        FaultOptions options = new(folder, Companies: 4, Standbys: 1, Seed: 1);
 
-        FaultReport report = await FaultRun.RunAsync(options, rounds, Sandboxed.Log, stop);
+        FaultReport report =
+            await RunAsync(new(NewFolder(), Companies: 4, Standbys: 1, Seed: 1), rounds, stop);
 
-        Sandboxed.Log($"{report}");
-        Assert.True(report.Problems.IsEmpty, $"The logs and the nodes' data are in {folder}.");
-        Directory.Delete(folder, recursive: true);
         Assert.Equal(Enum.GetValues<FaultKind>(), report.Faults.Keys);
         Assert.True(report.Effects["packets dropped by partitions"] > 0);
         Assert.True(report.Effects["packets delayed"] > 0);
         Assert.Single(report.Handovers);
         Assert.Contains(report.Workload!.History, each => each is CredentialUse { IsListed: true });
+    });
+
+    /// <summary>The second fault leaves no quorum unless the first node votes again.</summary>
+    [Fact]
+    public Task A_node_catches_up_while_the_load_continues() => Sandboxed.RunAsync(async stop =>
+    {
+        Round[] rounds = [new(TimeSpan.FromSeconds(10), [new Kill(2)]), Brief(new Pause(1))];
+
+        FaultReport report = await RunAsync(
+            new(NewFolder(), Companies: 3, Standbys: 0, Seed: 3, KeepsLoad: true), rounds, stop);
+
+        Assert.Equal(rounds.Length, report.Rounds);
     });
 
     [Fact]
@@ -67,6 +75,20 @@ public sealed class FaultTests
             // More than 3 MB passed the slow link, in packets of 1,500 bytes.
             Assert.InRange(cluster.Switch.Delayed, 2_000, long.MaxValue);
         });
+    }
+
+    private static string NewFolder() =>
+        Directory.CreateTempSubdirectory("tomada-faults-").FullName;
+
+    private static async Task<FaultReport> RunAsync(
+        FaultOptions options, Round[] rounds, CancellationToken stop)
+    {
+        FaultReport report = await FaultRun.RunAsync(options, rounds, Sandboxed.Log, stop);
+        Sandboxed.Log($"{report}");
+        Assert.True(
+            report.Problems.IsEmpty, $"The logs and the nodes' data are in {options.Folder}.");
+        Directory.Delete(options.Folder, recursive: true);
+        return report;
     }
 
     private static Round Brief(params Fault[] faults) => new(TimeSpan.Zero, faults);
