@@ -17,6 +17,10 @@ jobs:
   check:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [.ci/run, ./check --full recovery]
     # The tests use Debian's packages. Fault runs create network namespaces and mount small disks.
     container:
       image: node:24-bookworm
@@ -31,11 +35,11 @@ jobs:
       - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 10.0.x
-      - run: .ci/run
+      - run: ${{ matrix.command }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: test-results
+          name: test-results-${{ strategy.job-index }}
           path: |
             artifacts/test-results
             artifacts/browser

@@ -30,7 +30,10 @@ search() { # one of $searches
 # Runs the explicit system tests: backups, fencing, damaged stores, lost keys and upgrades.
 step_recovery() {
   local -x TOMADA_LONG='' "${short_run_settings[@]}"
-  run_tests System "$report" -preEnumerateTheories -explicit only -maxThreads "$slots"
+  local ended=0 options=(-preEnumerateTheories -explicit only) loaded='Tomada.Network.Tests*'
+  run_tests System "$report-nodes" "${options[@]}" -namespace- "$loaded" -maxThreads "$slots" || ended=1
+  run_tests System "$report-load" "${options[@]}" -namespace "$loaded" -maxThreads 1 || ended=1
+  return "$ended"
 }
 
 # Compares the CPU time of a transaction with the newest release. They take turns, because even CPU

@@ -15,6 +15,13 @@ public class ContinueTests
 {
     public static TheoryData<string> Releases => Release.Names;
 
+    /// <summary>The first release passes through every migration and edition.</summary>
+    public static IEnumerable<TheoryDataRow<string>> Upgrades =>
+        Release.All.Select(each => new TheoryDataRow<string>(each.Name)
+        {
+            Explicit = each.Name is not ("1f07707" or ReleasedProgram.Latest),
+        });
+
     [Theory]
     [MemberData(nameof(Releases))]
     public void A_stored_snapshot_is_taken_up_and_the_rest_executed(string name)
@@ -48,11 +55,9 @@ public class ContinueTests
     }
 
     [Theory]
-    [MemberData(nameof(Releases))]
+    [MemberData(nameof(Upgrades))]
     public async Task Its_nodes_open_decide_export_and_raise_the_edition(string name)
     {
-        // The first release passes through every migration and edition.
-        CheckLevel.RequireLong(unless: name is "1f07707" or ReleasedProgram.Latest);
         Release release = Release.Of(name);
         using Unpacked unpacked = release.Unpack();
         using CancellationTokenSource patience = new(3 * Waiting.TestMs);

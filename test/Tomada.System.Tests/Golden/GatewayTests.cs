@@ -25,8 +25,6 @@ public partial class GatewayTests
     [MemberData(nameof(Releases))]
     public async Task A_stored_charging_station_logs_in_and_charges_again(string name)
     {
-        // CompanyTests continue the transactions of the later releases.
-        CheckLevel.RequireLong(unless: name == "80d72838");
         CancellationToken stop = TestContext.Current.CancellationToken;
         using Unpacked unpacked = Release.Of(name).Unpack(Archive);
         JsonNode known = JsonNode.Parse(

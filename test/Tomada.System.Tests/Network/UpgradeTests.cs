@@ -13,19 +13,13 @@ public sealed class UpgradeTests
 {
     private const int Seed = 41;
 
-    [Fact]
-    public Task One_company_upgrades_without_losing_a_request_or_a_connection()
-    {
-        CheckLevel.RequireLong();
-        return RunAsync(3, 1);
-    }
+    [Fact(Explicit = true)]
+    public Task One_company_upgrades_without_losing_a_request_or_a_connection() =>
+        RunAsync(3, 1);
 
-    [Fact]
-    public Task All_companies_upgrade_in_turn_without_losing_a_request_or_a_connection()
-    {
-        CheckLevel.RequireLong();
-        return RunAsync(4, 4);
-    }
+    [Fact(Explicit = true)]
+    public Task All_companies_upgrade_in_turn_without_losing_a_request_or_a_connection() =>
+        RunAsync(4, 4);
 
     private static async Task RunAsync(int companies, int upgrading)
     {

@@ -11,10 +11,9 @@ public sealed class BackupTests
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_busy_node_loses_its_disk_and_its_charging_station_works_after_a_restore()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork network = new();
         (Company emsp, Company cpo) = (network.A, network.C);
@@ -57,10 +56,9 @@ public sealed class BackupTests
         await network.OneRootAsync(stop);
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_node_does_not_start_while_its_credentials_lack_their_key()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork network = new();
         Company company = network.A;

@@ -45,10 +45,9 @@ public sealed class EvidenceTests : IAsyncDisposable
         await _network.OneRootAsync(stop);
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_company_that_lost_its_disk_votes_with_a_fresh_key_and_is_guilty_of_nothing()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await _network.OneRootAsync(stop);

@@ -36,10 +36,9 @@ public sealed class FailingRuleTests : IAsyncDisposable
 
     private Company C => _network.C;
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task The_network_outlives_a_failing_rule_and_a_failing_deadline()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
 

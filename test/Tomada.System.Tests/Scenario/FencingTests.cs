@@ -8,10 +8,9 @@ public sealed class FencingTests
 {
     private const int Stale = 3;
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task The_old_directory_of_a_moved_node_stops_until_it_is_told_to_take_over()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork network = new();
         (Company peer, Company old) = (network.A, network.B);

@@ -31,10 +31,9 @@ public sealed class KeyLossTests : IAsyncLifetime
         await _network.DisposeAsync();
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_copy_cannot_take_the_company_unnoticed_and_a_vote_gives_it_back()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         Submitter trips = new(_network, A, charger: 1);
@@ -84,10 +83,9 @@ public sealed class KeyLossTests : IAsyncLifetime
         await AuditAsync();
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_node_restored_with_replaced_keys_is_reported_and_the_printed_steps_fix_it()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         RecoverySteps steps = new(_network, stop);
         await _network.UpAsync();
@@ -124,10 +122,9 @@ public sealed class KeyLossTests : IAsyncLifetime
         await steps.DecideAsync(B);
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task The_recovery_key_replaces_the_keys_of_a_running_node_and_of_a_lost_one()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await KeyDelay.ShortenAsync([A, C], stop);
@@ -171,10 +168,9 @@ public sealed class KeyLossTests : IAsyncLifetime
         await AuditAsync();
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_suspended_company_that_lost_its_keys_gets_new_ones_and_returns()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await B.KillAsync();

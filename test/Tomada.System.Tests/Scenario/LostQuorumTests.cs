@@ -56,10 +56,9 @@ public sealed class LostQuorumTests : IAsyncLifetime
             "ACCEPTED BREAK block", "br-aaa resumed voting");
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task After_a_break_a_removed_member_must_accept_it_and_a_new_one_can_join()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await _network.SettledAsync(stop);
@@ -90,10 +89,9 @@ public sealed class LostQuorumTests : IAsyncLifetime
         Expect(await d.RunAsync(stop, "doctor", "--chain"), 0, "The chain is valid");
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_restored_sole_member_loses_blocks_only_if_its_operator_accepts_that()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         Company sole = Other("br-aaa");
         await sole.InitAsync(stop, _network.InitOptions(founders: 1));
@@ -125,10 +123,9 @@ public sealed class LostQuorumTests : IAsyncLifetime
         Expect(await Steps.AuditAsync("compare", whole, after), 21, "A recovery replaced");
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_restored_sole_member_continues_its_log_from_shipped_blocks()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         Company sole = Other("br-aaa");
         (string events, string mirror) = (_network.NewFolder(), _network.NewFolder());

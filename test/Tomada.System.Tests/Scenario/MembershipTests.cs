@@ -65,10 +65,9 @@ public sealed class MembershipTests : IAsyncLifetime
         Assert.Equal(4 * Trips, trips.Answers.Count);
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task Who_was_away_while_all_others_changed_their_keys_finds_them_again()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await KeyDelay.ShortenAsync([A, B], stop);

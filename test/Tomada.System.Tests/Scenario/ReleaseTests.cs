@@ -38,11 +38,10 @@ public sealed class ReleaseTests : IAsyncLifetime
         await _network.DisposeAsync();
     }
 
-    [Theory(Timeout = TestMs)]
+    [Theory(Timeout = TestMs, Explicit = true)]
     [MemberData(nameof(Releases))]
     public async Task An_old_car_station_and_command_line_work_with_todays_nodes(string release)
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string old = await ReleasedProgram.BuildAsync(release, stop);
         await _network.DisposeAsync();
@@ -73,12 +72,11 @@ public sealed class ReleaseTests : IAsyncLifetime
         }
     }
 
-    [Theory(Timeout = TestMs)]
+    [Theory(Timeout = TestMs, Explicit = true)]
     [MemberData(nameof(Releases))]
     public async Task Old_and_new_programs_found_and_join_until_the_edition_is_raised(
         string release)
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string old = await ReleasedProgram.BuildAsync(release, stop);
         string today = A.Program;
@@ -157,10 +155,9 @@ public sealed class ReleaseTests : IAsyncLifetime
         await CheckAsync([.. loads.SelectMany(each => each.Answers)], stop);
     }
 
-    [Fact(Timeout = TestMs)]
+    [Fact(Timeout = TestMs, Explicit = true)]
     public async Task A_company_goes_back_to_the_last_release_and_updates_again()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string old = await ReleasedProgram.BuildAsync(ReleasedProgram.Latest, stop);
         string today = A.Program;

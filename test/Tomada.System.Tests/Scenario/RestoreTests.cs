@@ -64,11 +64,10 @@ public sealed class RestoreTests : IAsyncDisposable
         await ShippedAsync();
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task Without_events_nothing_spends_money_until_the_operator_confirms_it()
     {
-        CheckLevel.RequireLong();
-        SkipUnlessLong();
+        RequireTools();
         await StartAsync(_network.All, TestContext.Current.CancellationToken);
         await OpenAsync(s_other, B);
         await OpenAsync(s_own, A);
@@ -117,11 +116,10 @@ public sealed class RestoreTests : IAsyncDisposable
         await ChargeAsync(reader, cdrs: 2);
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_charge_that_ends_during_the_outage_is_billed_once_after_the_restore()
     {
-        CheckLevel.RequireLong();
-        SkipUnlessLong();
+        RequireTools();
         await StartAsync(_network.All, TestContext.Current.CancellationToken);
         await RunAsync("backup", "--out", _backup);
 
@@ -147,10 +145,10 @@ public sealed class RestoreTests : IAsyncDisposable
             [101, 102], cdrs["items"]!.AsArray().Select(each => (int)each!["energyWh"]!).Order());
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_hung_shipment_delays_nothing_and_a_sole_member_gets_its_blocks_back()
     {
-        SkipUnlessLong();
+        RequireTools();
         await StartAsync([A], TestContext.Current.CancellationToken);
         await RunAsync("backup", "--out", _backup);
         await ShippedAsync();
@@ -186,9 +184,8 @@ public sealed class RestoreTests : IAsyncDisposable
         await _network.DisposeAsync();
     }
 
-    private static void SkipUnlessLong()
+    private static void RequireTools()
     {
-        CheckLevel.RequireLong();
         CheckLevel.RequireTool("mosquitto-clients", MosquittoCar.CanRun);
     }
 

@@ -8,10 +8,9 @@ public sealed class StoreTests
 {
     private const int KillsMax = 4;
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_rebuild_that_is_killed_again_and_again_loses_nothing()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork options = new();
         await using Company company = new("br-aaa", options.NewFolder());
@@ -92,12 +91,11 @@ public sealed class StoreTests
 
     [Theory(Timeout = Waiting.TestMs)]
     [InlineData(36)]
-    [InlineData(0)]
-    [InlineData(72)]
-    [InlineData(104)]
+    [InlineData(0, Explicit = true)]
+    [InlineData(72, Explicit = true)]
+    [InlineData(104, Explicit = true)]
     public async Task A_start_on_a_nearly_full_disk_deletes_nothing_and_can_be_repeated(int freeKiB)
     {
-        CheckLevel.RequireLong(unless: freeKiB == 36);
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork options = new();
         string folder = options.NewFolder();

@@ -55,10 +55,9 @@ public sealed class TornTests : IAsyncDisposable
         await NothingIsLostAsync(stop);
     }
 
-    [Fact(Timeout = TestMs)]
+    [Fact(Timeout = TestMs, Explicit = true)]
     public async Task A_kill_keeps_the_voting_key_but_a_damaged_vote_log_retires_it()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await SubmitAsync(stop);
@@ -75,10 +74,9 @@ public sealed class TornTests : IAsyncDisposable
         await NothingIsLostAsync(stop);
     }
 
-    [Fact(Timeout = TestMs)]
+    [Fact(Timeout = TestMs, Explicit = true)]
     public async Task An_old_copy_of_the_whole_directory_votes_with_a_fresh_key()
     {
-        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await SubmitAsync(stop);

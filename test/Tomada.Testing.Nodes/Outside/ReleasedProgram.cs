@@ -16,8 +16,11 @@ internal static class ReleasedProgram
     public static TheoryData<string> All =>
         ["1f07707", "80d72838", "96e8ce3a", "2618b27a", Latest];
 
-    /// <summary>All releases for <c>./check --long</c>, and otherwise the latest.</summary>
-    public static TheoryData<string> Checked => CheckLevel.IsLong ? All : [Latest];
+    /// <summary>Leaves all releases but the latest to <c>./check recovery</c>.</summary>
+    public static TheoryData<string> Checked =>
+    [
+        .. All.Select(row => new TheoryDataRow<string>(row.Data) { Explicit = row.Data != Latest }),
+    ];
 
     /// <summary>
     /// Builds a release, or reuses its build, and returns the path of its program. Skips the test
