@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # Builds a project and the web apps side by side, and prints each step with the elapsed time.
-# The analyzers would triple the time, so only ./check --full runs them.
 # Usage: eng/build-with-progress.sh PROJECT
 set -u -o pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -14,7 +13,7 @@ build() {
     "${hears_interrupt[@]}" node "$root/eng/build-pages.mjs" &
   fi
   echo "step: Restoring the .NET packages"
-  TOMADA_BUILD_VERBOSITY=minimal "$root/eng/build.sh" "$1" -p:RunAnalyzers=false
+  TOMADA_BUILD_VERBOSITY=minimal "$root/eng/build.sh" "$1"
   local ended=$?
   wait
   return "$ended"

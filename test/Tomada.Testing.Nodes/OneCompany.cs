@@ -141,24 +141,6 @@ public sealed class OneCompany : IAsyncLifetime
     internal Task<TransactionResult> AddBlockAsync() =>
         ApplyAsync(Place("=cmd|' /C calc'!A0, \"Posto\" á"));
 
-    /// <summary>Reports two endorsements of one height by its own voting key.</summary>
-    internal Task<TransactionResult> ContradictItselfAsync(long height)
-    {
-        Digest members = Governance.Of(Desk.State.Members).Root();
-        SignedVote Endorse(string value)
-        {
-            VoteContent content = new(
-                VoteType.Endorse, height, 0, Digest.Of(Encoding.ASCII.GetBytes(value)));
-            return SignedVote.Of(
-                content,
-                Company,
-                _keys.SignVote(content.SignedBytes(Desk.State.Network, members)));
-        }
-
-        return ApplyAsync(new ReportEquivocation(Evidence.Of(
-            Desk.State.Network, members, Endorse("one"), Endorse("other"))!));
-    }
-
     internal async Task<TransactionResult> SubmitAsync(Body body)
     {
         Task<TransactionResult> end = Desk.SubmitAsync(body, _stop.Token);

@@ -14,6 +14,7 @@ namespace Tomada.Api.Tests;
 /// CDRs without a trip appear wherever CDRs do, before and after they leave the state. The chain
 /// has two members, and every signature counts as valid.
 /// </summary>
+[Collection(nameof(SharedCompany))]
 public sealed class AdHocHistoryTests : IDisposable
 {
     private static readonly CompanyId s_emsp = CompanyId.Parse("br-aaa");
