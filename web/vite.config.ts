@@ -66,8 +66,15 @@ export default defineConfig({
       ['/v1', '/checkpoint', '/tile'].map((path) => [path, 'http://127.0.0.1:5199']),
     ),
   },
-  // The default limits of a few seconds would fail on a busy machine.
   test: {
-    include: ['*/**/*.test.ts'], environment: 'node', testTimeout: 180_000, hookTimeout: 180_000,
+    include: ['*/**/*.test.ts'],
+    environment: 'node',
+    // Starting a process for each file costs more than the tests do.
+    isolate: false,
+    pool: 'threads',
+    setupFiles: 'shared/testSetup.ts',
+    // The default limits of a few seconds would fail on a busy machine.
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
   },
 });

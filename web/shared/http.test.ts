@@ -16,7 +16,10 @@ test('a request can be aborted without AbortSignal.any', async () => {
 });
 
 test('a timeout counts as no response', async () => {
-  await expect(request('/', { fetch: hang, timeoutMs: 1 })).rejects.toMatchObject({ status: 0 });
+  const pending = request('/', { fetch: hang, timeoutMs: 1 });
+  vi.advanceTimersByTime(1);
+
+  await expect(pending).rejects.toMatchObject({ status: 0 });
 });
 
 test.each([

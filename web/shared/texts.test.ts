@@ -15,9 +15,13 @@ const sources = files
   .map((name) => readFileSync(name, 'utf8'))
   .join('\n');
 
+/** Everything between two neighboring quotes, so that no key needs a search of its own. */
+const quoted = new Set(sources.split("'"));
+const prefixes = new Set([...sources.matchAll(/`([^`$]+)\.\$\{/g)].map(([, prefix]) => prefix));
+
 /** A key is used by name, or is computed from one of its prefixes: `state.${name}`. */
-const isUsed = (key: string) => sources.includes(`'${key}'`)
-  || [...key.matchAll(/\./g)].some(({ index }) => sources.includes(`\`${key.slice(0, index)}.\${`));
+const isUsed = (key: string) => quoted.has(key)
+  || [...key.matchAll(/\./g)].some(({ index }) => prefixes.has(key.slice(0, index)));
 
 test.each(files.filter((name) => isTexts.test(name)))('%s is complete', async (file) => {
   const exported = Object.values(await import(file) as Record<string, Partial<Texts<string>>>);

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { Envelope, Reply } from '../contract';
 import { enroll, readLink } from '../account/enroll';
 import { newId } from '../ids';
@@ -62,9 +62,6 @@ function open(company: Company, last = 0) {
   link.start();
   return { link, kept, states, events };
 }
-
-beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
 
 describe('a request', () => {
   test('is not sent after its deadline, even if no timer ran while the phone slept', async () => {

@@ -1,5 +1,5 @@
 import { get, writable } from 'svelte/store';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { readBlockSummary, readTransaction, type BlockSummary, type Entry } from '../src/api';
 import { blockFeed } from '../src/blockFeed';
 import { Limits } from '../src/limits';
@@ -31,9 +31,6 @@ describe('The headline of a block', () => {
 });
 
 describe('The feed of live blocks', () => {
-  beforeEach(() => void vi.useFakeTimers());
-  afterEach(() => void vi.useRealTimers());
-
   function start() {
     const source = writable({ blocks: [] as BlockSummary[] });
     const readLog = vi.fn(() => Promise.resolve([entry('ProposeTrip'), header]));

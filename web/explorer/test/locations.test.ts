@@ -1,13 +1,11 @@
 import { get } from 'svelte/store';
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { viewQuery } from '../../shared/map/locationQuery';
 import { Api } from '../src/api';
 import { Limits } from '../src/limits';
 import { allLocationsKey, readLocations } from '../src/locations';
 import { remember } from '../src/memory';
 import { NameStore } from '../src/names';
-
-afterEach(() => void vi.useRealTimers());
 
 /** Returns a client of a node that rejects some requests, and the requests that it received. */
 function nodeThatRejects(rejects: (url: string) => boolean) {
@@ -61,7 +59,6 @@ test('Moving a wide view by a pixel does not change its request', () => {
 });
 
 test('Names are loaded in batches, once each, and again after a failure', async () => {
-  vi.useFakeTimers();
   const read = vi.fn((ids: string[]) =>
     Promise.resolve([{ id: 'br-aaa/a', name: 'Farol', evses: ids.slice(1).map((id) => ({ id })) }]));
   read.mockRejectedValueOnce(new Error('away'));

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Limits } from '../src/limits';
 import { originOf } from '../../shared/http';
 import { Nodes, type Known, type NodesWorld } from '../src/nodes';
@@ -34,7 +34,7 @@ class World implements NodesWorld {
     const [timer] = this.timers.splice(0, 1);
     expect(timer?.delayMs).toBe(Limits.ownNodeEveryMs);
     timer?.run();
-    await new Promise(setImmediate);
+    await vi.advanceTimersByTimeAsync(0);
   }
 }
 
