@@ -62,6 +62,12 @@ export class Liar {
 // RFC 8410: what stands before the 32 bytes of an Ed25519 key.
 const pkcs8 = Buffer.from('302e020100300506032b657004220420', 'hex');
 
+const keyOf = (company: Company, name: 'identity' | 'voting') => createPrivateKey({
+  key: Buffer.concat([pkcs8, readFileSync(join(company.data, 'keys', `${name}.seed`))]),
+  format: 'der',
+  type: 'pkcs8',
+});
+
 /** A head with another root, that these companies cosign as they did the true one. */
 export function forged(note: string, companies: readonly Company[]): string {
   const [text = '', signatures = ''] = note.split('\n\n');
@@ -79,13 +85,25 @@ export function forged(note: string, companies: readonly Company[]): string {
     }
     const before = Buffer.from(base64, 'base64').subarray(0, 12);
     const message = `cosignature/v1\ntime ${before.readBigUInt64BE(4)}\n${other}`;
-    const key = createPrivateKey({
-      key: Buffer.concat([pkcs8, readFileSync(join(company.data, 'keys', 'identity.seed'))]),
-      format: 'der',
-      type: 'pkcs8',
-    });
-    const signature = sign(null, Buffer.from(message), key);
+    const signature = sign(null, Buffer.from(message), keyOf(company, 'identity'));
     return `\u2014 ${name} ${Buffer.concat([before, signature]).toString('base64')}`;
   });
   return `${other}\n${signed.join('\n')}\n`;
+}
+
+/** Returns evidence of two conflicting votes by a company. See "Votes" in spec/encoding.md. */
+export async function endorseTwoBlocks(company: Company, height: number): Promise<object> {
+  const read = async (path: string): Promise<unknown> => (await fetch(company.address + path)).json();
+  const { id: network, self: signer } = await read('/v1/network') as { id: string; self: string };
+  const { seal: { governanceRoot: members } } =
+    await read(`/v1/blocks/${height}`) as { seal: { governanceRoot: string } };
+  const hex = (value: number, bytes: number) => value.toString(16).padStart(2 * bytes, '0');
+  const [endorse, ballot] = [2, 0];
+  const [first, second] = [hex(1, 32), hex(2, 32)].map((digest) => {
+    const fields = network + hex(endorse, 1) + hex(height, 8) + hex(ballot, 4) + members + digest;
+    const message = Buffer.concat([Buffer.from('tomada/v1/vote\0'), Buffer.from(fields, 'hex')]);
+    const signature = sign(null, message, keyOf(company, 'voting')).toString('hex');
+    return { type: 'ENDORSE', height, ballot, digest, lockedBallot: -1, signer, signature };
+  });
+  return { network, members, first, second };
 }
