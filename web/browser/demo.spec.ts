@@ -3,12 +3,14 @@ import { spawn } from 'node:child_process';
 import { mkdir, readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import type { Locator, Page } from '@playwright/test';
-import { end, environment, executable, prefix, startLimitMs } from './network';
+import { end, environment, executable, prefix } from './network';
 import { button, choose, dialog, heading, review, tab } from './phone';
 import { expect as usualExpect, looksWellNow, test, useLanguage } from './test';
 
 // An action of the demo may take two minutes before it reports a failure.
 const actionLimitMs = 150_000;
+/** The whole visit takes under four minutes. */
+const visitLimitMs = 720_000;
 const expect = usualExpect.configure({ timeout: actionLimitMs });
 
 const addedChecks = ['trip-without-leader', 'leader-caught-up', 'tampering-detected'];
@@ -109,8 +111,7 @@ async function addCompany(page: Page): Promise<void> {
   await press(page, 'Start Caju Mobilidade', /Caju Mobilidade is back/);
   await expect(page.getByText('Votes for a block: 2 · May fail: 1 · Of those, may lie: 0')).toBeVisible();
   await button(page, 'Add a company').click();
-  await expect(result(page))
-    .toHaveText(/Dendê Elétrica found the network.+voted for block \d+/, { timeout: startLimitMs });
+  await expect(result(page)).toHaveText(/Dendê Elétrica found the network.+voted for block \d+/);
   await expect(page.getByText('Votes for a block: 3 · May fail: 1 · Of those, may lie: 1')).toBeVisible();
 
   // Now nothing is decided without the new company's vote.
@@ -185,7 +186,7 @@ async function stopAndStart(page: Page): Promise<void> {
 test('a visitor watches the demo, presses every button, and finishes her jobs', async ({
   page, complaints,
 }, info) => {
-  test.setTimeout(3 * startLimitMs);
+  test.setTimeout(visitLimitMs);
   page.context().setDefaultTimeout(actionLimitMs);
   await mkdir(info.outputDir, { recursive: true });
   const file = info.outputPath('results.json');
@@ -195,8 +196,7 @@ test('a visitor watches the demo, presses every button, and finishes her jobs', 
   const lines: string[] = [];
   createInterface({ input: demo.stdout }).on('line', (line) => lines.push(line));
   const printed = async (text: string) => {
-    await expect.poll(() => demo.exitCode !== null || lines.join().includes(text),
-      { timeout: startLimitMs }).toBe(true);
+    await expect.poll(() => demo.exitCode !== null || lines.join().includes(text)).toBe(true);
     expect(lines.join('\n')).toContain(text);
   };
   const links = () => [...new Set(lines.join('\n').match(/http\S+/g))];

@@ -24,8 +24,8 @@ export const prefix = isAssembly ? [program] : [];
 
 /** How much faster the ledger clock runs: a charge of half an hour takes three seconds. */
 const factor = 600;
-/** A loaded machine takes long; who waits longer has found a defect. */
-export const startLimitMs = 600_000;
+/** Below a test's limit, so that a failed start is reported with its cause. */
+export const startLimitMs = 120_000;
 const endLimitMs = 20_000;
 const said = /^\s+(.+?)\s+(http:\/\/[\d.:]+)\/\s+--data (.+)$/;
 
