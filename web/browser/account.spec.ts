@@ -8,7 +8,7 @@ import { startPushService } from './pushService';
 import { expect, glance, test, useLanguage } from './test';
 
 const phone = { viewport: { width: 390, height: 844 }, userAgent: devices['iPhone 13'].userAgent };
-test.use(phone);
+test.use({ ...phone, serviceWorkers: 'allow' });
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const confirm = (page: Page, name: string) =>

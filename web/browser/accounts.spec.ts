@@ -58,10 +58,12 @@ async function startSite() {
   };
 }
 
+// The redirect back from the identity provider passes through the service worker.
+accountTest.use({ serviceWorkers: 'allow' });
+
 accountTest('staff sign in by passkey and OpenID Connect, and each change has a name', async ({
   page, browser, site, complaints,
 }) => {
-  accountTest.slow();
   await site.restart();
   const devTools = await page.context().newCDPSession(page);
   await devTools.send('WebAuthn.enable');

@@ -6,7 +6,7 @@ import { ask, tomada } from './control';
 import { serveManyLocations } from './manyLocations';
 import { annotate } from './measure';
 import type { Company } from './network';
-import { expect, glance, test } from './test';
+import { expect, glance, serviceWorkerTest, test } from './test';
 
 test.use({ viewport: { width: 390, height: 844 } });
 
@@ -64,7 +64,7 @@ test('a signed-out driver who scans a code sees the charger and how to go on', a
   await glance(page, 'a scanned charger while signed out');
 });
 
-test('a driver scans a code, starts, follows and stops a charge at another company', async ({
+serviceWorkerTest('a driver scans a code, starts, follows and stops a charge at another company', async ({
   page, context, request, complaints, companies: [company],
 }) => {
   // No simulated car of the network uses an AC charger.
@@ -116,7 +116,7 @@ test('a driver scans a code, starts, follows and stops a charge at another compa
   await closeWithoutErrors(page, complaints);
 });
 
-test('a charger is found by its number, with every fee, and a new price stops the start', async ({
+serviceWorkerTest('a charger is found by its number, with every fee, and a new price stops the start', async ({
   page, context, request, complaints, companies: [company],
 }) => {
   const [location, tariff] = ['br-aaa/penha', 'br-aaa/penha'];

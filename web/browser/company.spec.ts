@@ -66,6 +66,30 @@ test('staff that may only look changes nothing, and a link works once', async ({
   expect(complaints.splice(0).filter((each) => !each.includes('401 (Unauthorized)'))).toEqual([]);
 });
 
+test('staff enroll an MQTT station, unless they may only look', async ({ page, companies }) => {
+  const main = page.getByRole('main');
+  const openDevices = async (role: 'look' | 'operate') => {
+    await page.goto('about:blank');
+    await signIn(page, companies[1], role);
+    await page.getByRole('link', { name: /^Settings/ }).click();
+    await main.getByRole('link', { name: 'Integrations', exact: true }).first().click();
+    await main.getByRole('link', { name: 'MQTT devices', exact: true }).first().click();
+  };
+  await openDevices('operate');
+  await button(page, 'Create token').click();
+  await page.getByRole('dialog').getByLabel('Device ID').fill('a-posto-novo');
+  await page.getByRole('dialog').getByRole('button', { name: 'Create token' }).click();
+  await expect(page.getByRole('img', { name: 'QR code of the token' })).toBeVisible();
+  await glance(page, 'a token');
+
+  await openDevices('look');
+  await expect(page.getByRole('row', { name: /a-posto-novo/ })).toContainText('Unused token');
+  await expect(main.getByRole('button', { name: /Revoke|Create token/ })).toHaveCount(0);
+  await page.evaluate(() => (location.hash = '#/tariffs'));
+  await page.getByRole('table', { name: 'Tariffs' }).getByRole('link').first().click();
+  await expect(page.getByRole('textbox').first()).toBeDisabled();
+});
+
 const operatorTest = test.extend<{ operator: Awaited<ReturnType<typeof startOperator>> }>({
   operator: async ({ page }, use) => {
     const operator = await startOperator();

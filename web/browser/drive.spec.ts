@@ -6,7 +6,7 @@ import type { Company } from './network';
 import {
   button, choose, code, dialog, fact, heading, next, review, states, tab, viewport,
 } from './phone';
-import { expect, glance, requireLong, test, useLanguage } from './test';
+import { expect, glance, requireLong, serviceWorkerTest, test, useLanguage } from './test';
 import { untilCaughtUp } from './wait';
 
 test.use({ viewport });
@@ -46,7 +46,7 @@ async function another(browser: Browser): Promise<Page> {
   return (await browser.newContext({ viewport })).newPage();
 }
 
-test('a trip and its cancellation survive tabs, reloads, no signal and cleared storage', async ({
+serviceWorkerTest('a trip and its cancellation survive tabs, reloads, no signal and cleared storage', async ({
   page, context, complaints, companies: [company],
 }) => {
   await signIn(page, company, 'trip-1');

@@ -143,6 +143,8 @@ test('everybody sees a proposal with its votes, and the rules', async ({ page, c
 });
 
 test('who looks for a free plug finds its site on the map and in the list', async ({ page, companies }) => {
+  // Most people see the map with its animations.
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto(`${companies[0].address}/#/stations`);
   const map = page.getByRole('group', { name: 'Map of locations' });
   await expect(map.getByRole('button').first()).toBeVisible();

@@ -12,7 +12,7 @@ import { annotate } from './measure';
 import { root } from './network';
 import { initNode } from './node';
 import { waterArchive } from './pmtiles';
-import { expect, glance, requireLong, test } from './test';
+import { expect, glance, requireLong, serviceWorkerTest, test } from './test';
 
 const frameOf = (page: Page) => page.locator('.tomada-map').getByRole('group');
 const scaleOf = (page: Page) => page.locator('.leaflet-control-scale-line');
@@ -229,7 +229,10 @@ test('an operator adds imported roads, a PMTiles file or a tile server', async (
   }
 });
 
-test('staff import roads and choose the street map without a restart', async ({ page }) => {
+// A new tile server changes the page's headers, so the service worker must not serve its copy.
+serviceWorkerTest('staff import roads and choose the street map without a restart', async ({
+  page,
+}) => {
   const folder = await mkdtemp(join(tmpdir(), 'tomada-map-'));
   const node = await initNode(folder, 'Aratu', 0, '--founders', '1');
   const picture = await readFile(join(root, 'web/public/icon-192.png'));

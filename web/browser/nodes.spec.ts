@@ -10,12 +10,12 @@ import { expect, hasNoViolation, test } from './test';
 import { initTrio, type Trio } from './trio';
 
 // One network for all, and one test at a time: each does with it what it wants.
-test.describe.configure({ mode: 'serial', timeout: startLimitMs });
+test.describe.configure({ mode: 'serial' });
+test.use({ serviceWorkers: 'allow' });
 
 let trio: Trio;
 
 test.beforeAll(async () => {
-  test.setTimeout(startLimitMs);
   trio = await initTrio();
   await startAll(trio.nodes);
   // Each company's node says by itself where its page is.

@@ -1,8 +1,13 @@
 import { defineConfig } from '@playwright/test';
 import { chromium } from './chromium';
+import { isLong } from './test';
 
 // ./check counts what it finds here.
 const results = process.env.TOMADA_BROWSER_RESULTS;
+
+/** These start their own nodes. They run first, before the shared network has started. */
+const ownNodes = ['accounts', 'demo', 'nodes', 'partners', 'proofs', 'setup', 'start']
+  .map((name) => `${name}.spec.ts`);
 
 export default defineConfig({
   testDir: '.',
@@ -12,9 +17,8 @@ export default defineConfig({
   fullyParallel: true,
   workers: 2,
   forbidOnly: true,
-  // Each assertion has its own limit. A whole test takes several times longer on a busy machine, so
-  // its limit only ends one that hangs.
-  timeout: 600_000,
+  projects: [{ name: 'own', testMatch: ownNodes }, { name: 'shared', testIgnore: ownNodes }],
+  timeout: 180_000,
   expect: { timeout: 60_000 },
   reporter: results === undefined ? 'list' : [['list'], ['json', { outputFile: results }]],
   use: {
@@ -22,6 +26,10 @@ export default defineConfig({
     locale: 'en-US',
     timezoneId: 'America/Bahia',
     viewport: { width: 1280, height: 800 },
+    // Without a GPU, each frame of an animation costs CPU time.
+    reducedMotion: isLong ? 'no-preference' : 'reduce',
+    // A service worker downloads its whole app again in each test.
+    serviceWorkers: isLong ? 'allow' : 'block',
     trace: 'off',
     launchOptions: {
       executablePath: chromium,

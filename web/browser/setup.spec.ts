@@ -546,27 +546,3 @@ newNetwork('Aratu')('guests get a link to the payment provider, until the locati
   };
   expect(items.flatMap((each) => each.evses).filter((each) => !each.hidden)).toEqual([]);
 });
-
-test('staff enroll an MQTT station, unless they may only look', async ({ page, companies }) => {
-  const signIn = async (role: string) => {
-    const { address } = await ask(companies[1], '/links', { roles: [role] }) as { address: string };
-    await page.goto('about:blank');
-    await page.goto(address);
-    await page.getByRole('link', { name: /^Settings/ }).click();
-    await follow(page, 'Integrations');
-    await follow(page, 'MQTT devices');
-  };
-  await signIn('operate');
-  await button(page, 'Create token').click();
-  await page.getByRole('dialog').getByLabel('Device ID').fill('a-posto-novo');
-  await confirm(page, 'Create token');
-  await expect(page.getByRole('img', { name: 'QR code of the token' })).toBeVisible();
-  await glance(page, 'a token');
-
-  await signIn('look');
-  await expect(page.getByRole('row', { name: /a-posto-novo/ })).toContainText('Unused token');
-  await expect(button(page, /Revoke|Create token/)).toHaveCount(0);
-  await open(page, '#/tariffs');
-  await page.getByRole('table', { name: 'Tariffs' }).getByRole('link').first().click();
-  await expect(page.getByRole('textbox').first()).toBeDisabled();
-});

@@ -11,6 +11,9 @@ import { reservePort } from './ports';
 import { expect, glance, test } from './test';
 import { untilCaughtUp } from './wait';
 
+// The service worker must not keep the set-up page after the node has replaced it.
+test.use({ serviceWorkers: 'allow' });
+
 const card = '04C1C2C3';
 
 const button = (page: Page, name: string) =>

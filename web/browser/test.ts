@@ -1,7 +1,8 @@
 // What every browser test begins with.
-import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test as base, type Page } from '@playwright/test';
-import { existsSync } from 'node:fs';
+import type Axe from 'axe-core';
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { chromium, networkVariable } from './chromium';
 import { firstContent, watch } from './measure';
 import type { Company } from './network';
@@ -19,6 +20,7 @@ interface Given {
 
 /** Chromium's message if a test has stopped the node just when the service worker is registered. */
 const workerUnreachable = 'An unknown error occurred when fetching the script.';
+const workerBlocked = 'Service Worker registration blocked by Playwright';
 
 export const test = base.extend<Given>({
   browserOrSkip: [
@@ -31,7 +33,11 @@ export const test = base.extend<Given>({
   ],
   // eslint-disable-next-line no-empty-pattern
   companies: async ({}, use) => {
-    await use(JSON.parse(process.env[networkVariable] ?? '[]') as Given['companies']);
+    const response = await fetch(process.env[networkVariable] ?? '');
+    if (!response.ok) {
+      throw new Error(await response.text());
+    }
+    await use(await response.json() as Given['companies']);
   },
   complaints: [
     async ({ page }, use) => {
@@ -40,7 +46,7 @@ export const test = base.extend<Given>({
       page.on('pageerror', (error) => complaints.push(String(error)));
       page.on('console', (message) => {
         const isComplaint = message.type() === 'error' || message.type() === 'warning';
-        if (isComplaint && message.text() !== workerUnreachable) {
+        if (isComplaint && ![workerUnreachable, workerBlocked].includes(message.text())) {
           complaints.push(message.text());
         }
       });
@@ -50,6 +56,9 @@ export const test = base.extend<Given>({
     { auto: true },
   ],
 });
+
+/** A test in which the apps register their service workers, for offline use and notifications. */
+export const serviceWorkerTest = test.extend({ serviceWorkers: 'allow' });
 
 /** Shown by a page when what it is for has been read. */
 export type Ready = (page: Page) => Promise<void>;
@@ -119,16 +128,22 @@ export async function glance(page: Page, what: string): Promise<void> {
   }
 }
 
+const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+declare const axe: typeof Axe;
+
 /** For states that no address leads to. */
 export async function hasNoViolation(page: Page, what: string): Promise<void> {
-  // The other mode opens a further page for each look, for frames that our pages do not have.
-  // Every rule still runs, but axe does not describe each element that passes.
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode()
-    .options({ resultTypes: ['violations'] }).analyze();
-  const told = violations.map(({ id, help, nodes }) => ({
-    id, help, where: nodes.slice(0, 5).map((node) => `${node.target.join(' ')}: ${node.html}`),
-  }));
-  expect(told, what).toEqual([]);
+  // Loading axe and copying its whole report cost more than running its rules.
+  if (await page.evaluate(() => typeof axe === 'undefined')) {
+    await page.evaluate(`${axeSource};undefined`);
+  }
+  const found = await page.evaluate(async () => {
+    const { violations } = await axe.run({ resultTypes: ['violations'] });
+    return violations.map(({ id, help, nodes }) => ({
+      id, help, where: nodes.slice(0, 5).map((node) => `${node.target.join(' ')}: ${node.html}`),
+    }));
+  });
+  expect(found, what).toEqual([]);
 }
 
 /** At the width of a small phone nothing is cut off or reached only by scrolling sideways. */
