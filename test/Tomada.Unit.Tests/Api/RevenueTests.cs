@@ -1,6 +1,5 @@
 using Tomada.Api.Public;
 using Tomada.Ledger;
-using Tomada.Node.PublicApi.Trips;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;

@@ -5,7 +5,6 @@ using Tomada.Node.Peers.Discovery;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 using Tomada.Replication;
-using Tomada.Testing.Nodes.Vectors;
 using Tomada.Transparency;
 
 namespace Tomada.Spec.Tests;
