@@ -21,8 +21,9 @@ internal static class CarAnswers
         TimeSpan more,
         CancellationToken stop)
     {
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(s_replyTimeout + more);
+        using CancellationTokenSource timeout = new(s_replyTimeout + more, car.Clock.Wall);
+        using CancellationTokenSource limit =
+            CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
         try
         {
             return await ask(limit.Token);

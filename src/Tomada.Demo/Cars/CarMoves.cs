@@ -138,8 +138,9 @@ public sealed class CarMoves(CarShell shell, bool isScript)
             return;
         }
 
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(s_refreshTimeout);
+        using CancellationTokenSource timeout = new(s_refreshTimeout, Car.Clock.Wall);
+        using CancellationTokenSource limit =
+            CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
         try
         {
             await Car.HistoryAsync(limit.Token);

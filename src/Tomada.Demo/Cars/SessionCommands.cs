@@ -121,7 +121,7 @@ internal sealed class SessionCommands(Func<CarShell> shell)
             shell().Output.Show(new Text("The station is stopping the session.\n"));
 
             // The station has taken the power off, so a simulated car unplugs.
-            await _plugged.WaitAsync(s_refresh, stop)
+            await _plugged.WaitAsync(s_refresh, Car.Clock.Wall, stop)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 

@@ -243,7 +243,10 @@ public sealed class CarClient : IAsyncDisposable
 
     internal async Task PlugAsync(EvseId evse, long energyWh, CancellationToken ct)
     {
-        PlugIn plug = new(Name, _battery, Clock, _options.CableFolder, _progress);
+        PlugIn plug = new(Name, _battery, Clock, _options.CableFolder, _progress)
+        {
+            Connect = _options.Connect,
+        };
         await plug.WalkInAsync(evse, energyWh, ct).ConfigureAwait(false);
         _memory.WriteBattery(_battery.EnergyWh, Place);
     }
@@ -375,6 +378,8 @@ public sealed class CarClient : IAsyncDisposable
             : PowerType.Dc;
         PlugIn plug = new(Name, _battery, Clock, _options.CableFolder, _progress)
         {
+            Connect = _options.Connect,
+
             // A leg has one session, however it ended.
             CutOff = () => Skip(trip),
             FindTrip = FindTrip,

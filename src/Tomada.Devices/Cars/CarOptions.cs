@@ -18,6 +18,9 @@ public sealed record CarOptions
 
     /// <summary>Where the sockets of this machine's stations are found.</summary>
     public required string CableFolder { get; init; }
+
+    /// <summary>Replaces the cable, as a simulation without sockets does.</summary>
+    internal Func<EvseId, IPlug>? Connect { get; init; }
 }
 
 /// <summary>What happens to a car, for displays and tests.</summary>

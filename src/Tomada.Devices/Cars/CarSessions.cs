@@ -37,7 +37,7 @@ public sealed class CarSessions
     /// <exception cref="DriveFailedException">The station rejected the plug.</exception>
     public Task PlugIfSimulatedAsync(EvseId evse, LegId? leg, CancellationToken ct)
     {
-        if (CableFolder.Find(_options.CableFolder, evse) is null)
+        if (_options.Connect is null && CableFolder.Find(_options.CableFolder, evse) is null)
         {
             return Task.CompletedTask;
         }

@@ -37,6 +37,9 @@ internal sealed class PlugIn(
 
     private readonly PlugHabits _habits = habits ?? new PlugHabits();
 
+    /// <inheritdoc cref="CarOptions.Connect"/>
+    public Func<EvseId, IPlug>? Connect { get; init; }
+
     /// <summary>Told when the car is stopped while it charges.</summary>
     public Action? CutOff { get; init; }
 
@@ -123,8 +126,8 @@ internal sealed class PlugIn(
     private async Task<Timestamp> PlugAsync(
         ReservedLegBody leg, PowerType powerType, Timestamp plugged, CancellationToken ct)
     {
-        await using Cable cable =
-            await Cable.PlugAsync(cableFolder, leg.Evse, clock.Wall, ct).ConfigureAwait(false);
+        await using IPlug cable = Connect?.Invoke(leg.Evse)
+            ?? await Cable.PlugAsync(cableFolder, leg.Evse, clock.Wall, ct).ConfigureAwait(false);
         await cable.SendAsync(
             new CableLine(
                 CableKind.Plug,
@@ -165,7 +168,7 @@ internal sealed class PlugIn(
 
     /// <summary>Who stops here has what flowed until then.</summary>
     private async Task<(double AddedWh, Timestamp End)> FlowOrStopAsync(
-        Cable cable, Draw draw, CancellationToken ct)
+        IPlug cable, Draw draw, CancellationToken ct)
     {
         try
         {
@@ -183,7 +186,7 @@ internal sealed class PlugIn(
     }
 
     private async Task<(double AddedWh, Timestamp End)> FlowAsync(
-        Cable cable, Draw draw, CancellationToken ct)
+        IPlug cable, Draw draw, CancellationToken ct)
     {
         Task<CableLine?> read = cable.ReadAsync(ct);
         draw.Flow.SetPower(draw.LimitW, draw.Start);
@@ -240,7 +243,7 @@ internal sealed class PlugIn(
 
     /// <summary>Stands there without power, in somebody's way.</summary>
     private async Task<Timestamp> OverstayAsync(
-        Cable cable, Draw draw, Timestamp off, CancellationToken ct)
+        IPlug cable, Draw draw, Timestamp off, CancellationToken ct)
     {
         draw.Flow.SetPower(0, off);
         await SendDrawAsync(cable, draw, off, ct).ConfigureAwait(false);
@@ -315,7 +318,7 @@ internal sealed class PlugIn(
     }
 
     private static async Task<(double AddedWh, Timestamp End)> LetGoAsync(
-        Cable cable, Draw draw, Timestamp end, Task<CableLine?> read, CancellationToken ct)
+        IPlug cable, Draw draw, Timestamp end, Task<CableLine?> read, CancellationToken ct)
     {
         double addedWh = draw.Flow.AddedWh(end);
         CableLine? last = null;
@@ -342,7 +345,7 @@ internal sealed class PlugIn(
 
     private static Timestamp Earlier(Timestamp one, Timestamp other) => one < other ? one : other;
 
-    private async Task SendDrawAsync(Cable cable, Draw draw, Timestamp at, CancellationToken ct)
+    private async Task SendDrawAsync(IPlug cable, Draw draw, Timestamp at, CancellationToken ct)
     {
         draw.SaidAt = at;
         double addedWh = draw.Flow.AddedWh(at);

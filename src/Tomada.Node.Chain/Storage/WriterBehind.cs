@@ -20,8 +20,13 @@ internal sealed class WriterBehind(
     /// </summary>
     internal const long BatchBytes = 128 * 1024;
 
+    // The thread wakes without the thread pool, whose only thread may be waiting for it.
     private readonly Channel<Item> _items = Channel.CreateBounded<Item>(
-        new BoundedChannelOptions(itemsMax) { SingleReader = true });
+        new BoundedChannelOptions(itemsMax)
+        {
+            SingleReader = true,
+            AllowSynchronousContinuations = true,
+        });
 
     private readonly object _resting = new();
     private readonly Lock _starting = new();
