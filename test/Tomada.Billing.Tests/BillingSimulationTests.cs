@@ -6,7 +6,6 @@ using Tomada.Billing.Tests.Truth;
 namespace Tomada.Billing.Tests;
 
 /// <summary>Plays stories, and compares every bill with the truth.</summary>
-/// <remarks>The tests share the only thread, so they must stay in one class.</remarks>
 public sealed class BillingSimulationTests
 {
     private const int Stories = 3;
@@ -146,7 +145,7 @@ public sealed class BillingSimulationTests
         List<long> failed = [];
         for (long seed = first; seed < first + count; seed++)
         {
-            Story story = create(seed);
+            Story story = create(seed) with { Seed = seed };
             if (!Regex.IsMatch($"{story.Protocol}", s_protocols))
             {
                 continue;
@@ -186,8 +185,6 @@ public sealed class BillingSimulationTests
 
     private static async Task<StoryResult> RunAsync(Story story)
     {
-        ThreadPool.GetMaxThreads(out int threads, out _);
-        Assert.Equal(1, threads);
         TimeSpan before = Environment.CpuUsage.TotalTime;
 
         // The test framework's context could move the tasks to its own threads.

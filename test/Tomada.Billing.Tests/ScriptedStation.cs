@@ -26,7 +26,7 @@ internal sealed class ScriptedStation(SimulatedNetwork network) : IAsyncDisposab
     /// <summary>Plays steps that are separated by commas, and returns the bills in order.</summary>
     public static async Task<Bill[]> PlayAsync(string script)
     {
-        await using SimulatedNetwork network = new([1, 2]);
+        await using SimulatedNetwork network = new(VirtualTime.ForTest(), [1, 2]);
         await using MqttTeller publisher = new(network);
         await publisher.OpenAsync(new Prices(0, 0, 3_600, 0));
         await using ScriptedStation station = new(network);
@@ -52,7 +52,7 @@ internal sealed class ScriptedStation(SimulatedNetwork network) : IAsyncDisposab
         switch (step[0])
         {
             case "connect":
-                _line.Connect(_socket = new MemorySocket(Respond));
+                _line.Connect(_socket = new MemorySocket(network.Time.Traffic, Respond));
                 await CallAsync("Heartbeat", []);
                 break;
             case "drop":

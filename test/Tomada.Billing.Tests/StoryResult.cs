@@ -20,12 +20,13 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
     public (long Due, long Billed) Cents { get; init; }
 
     /// <summary>Plays a story on a new network, and checks the bills.</summary>
-    public static async Task<StoryResult> RunAsync(Story story)
+    public static async Task<StoryResult> RunAsync(Story story, VirtualTime? time = null)
     {
+        time ??= new VirtualTime(story.Seed);
         try
         {
             await using SimulatedNetwork network =
-                new(story.Drivers, hasOutsidePayers: story.HasOutsidePayers);
+                new(time, story.Drivers, hasOutsidePayers: story.HasOutsidePayers);
             await using Teller teller = Teller.Create(story.Protocol, network);
             StoryPlayer player = new(story, network, teller);
             await player.PlayAsync();

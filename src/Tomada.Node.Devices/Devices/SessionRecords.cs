@@ -10,7 +10,7 @@ namespace Tomada.Node.Devices;
 /// <summary>The records from which both the staff's export and the drivers' receipts are made.
 /// </summary>
 internal sealed class SessionRecords(
-    CompanyId self, DeviceStore devices, DeviceRegistry registry,
+    CompanyId self, DeviceStore devices, Func<string, string?> nameOf,
     Func<string, IReadOnlyList<TripId>> tripsOf, EmspService emsp, CpoStore cpo,
     long? lostBeforeMs)
 {
@@ -20,7 +20,7 @@ internal sealed class SessionRecords(
         Cpo = cpo,
         LostBeforeMs = lostBeforeMs,
         TripsOf = tripsOf,
-        NameOf = registry.Names.Of,
+        NameOf = nameOf,
         CarOf = CarOf,
     };
 

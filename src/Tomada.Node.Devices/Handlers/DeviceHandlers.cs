@@ -49,8 +49,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly DeviceOrder _order;
     private readonly MissingMessages _missing;
     private readonly HandlerLoop _loop;
-    private readonly DriverHandler? _drivers;
-    private readonly AdHocHandler? _adHoc;
+    private readonly DriverHandler _drivers;
+    private readonly AdHocHandler _adHoc;
     private readonly Wakeup _tick = new();
     private bool _hasStarted;
     private int _inputsSinceLook;
@@ -93,10 +93,10 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _changes = new ChangeHandler(_ledger, broker, store, _submitter, options.Wall, _own);
         _orders = new StationOrders(_ledger, broker, _stations, _conflicts, options.Wall);
         _news = new CarNews(_ledger, broker, store, _trips, PlanOf);
-        _drivers = options.Emsp is not { } emsp ? null : new DriverHandler(
-            _ledger, broker, store, _own, _loop, options.Wall, emsp);
-        _adHoc = options.Cpo is not { } cpo ? null : new AdHocHandler(
-            _ledger, cpo, broker, store, _stations, _conflicts, _charging, _loop);
+        _drivers = new DriverHandler(
+            _ledger, broker, store, _own, _loop, options.Wall, options.Emsp);
+        _adHoc = new AdHocHandler(
+            _ledger, options.Cpo, broker, store, _stations, _conflicts, _charging, _loop);
         _requests = new RequestHandler(
             _ledger, broker, store, registry, _stations, _trips, Plans, options.Wall,
             _receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers, _adHoc,
@@ -129,7 +129,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
 
     /// <summary>Starts the broker; its workers then do the work.</summary>
     /// <exception cref="DataDirectoryException">The address is in use.</exception>
-    public static async Task<DeviceHandlers> StartAsync(
+    internal static async Task<DeviceHandlers> StartAsync(
         DeviceHandlersOptions options, CancellationToken ct)
     {
         HandlerLedger ledger = options.Ledger;
@@ -169,16 +169,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
         }
     }
 
-    /// <summary>Runs the handlers and their CPO service outside a node, until it is canceled.
-    /// </summary>
-    public async Task RunAsync(CancellationToken ct)
-    {
-        using Supervisor tasks = new(_options.Wall, _options.Logger, ct);
-        AddWorkers(tasks);
-        _options.Cpo?.AddWorkers(tasks);
-        await tasks.RunAsync(CancellationToken.None).ConfigureAwait(false);
-    }
-
     /// <summary>Adds the handlers' workers. A failure is a defect or a failed disk.</summary>
     internal void AddWorkers(Supervisor tasks)
     {
@@ -199,7 +189,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         tasks.Add(Worker.Loop("device timers", TickAsync, () => _tick.IsIdle));
         tasks.AddQueue(
             "device requests", () => IsIdle && _submitter.IsIdle && _loop.IsIdle
-                && _drivers?.Extender.IsIdle != false);
+                && _drivers.Extender.IsIdle);
         tasks.AddQueue("plans", () => Plans.IsIdle);
         tasks.AddQueue("receipts", () => _receipts.IsIdle);
         tasks.AddQueue("search for ended trips", () => _ends.IsIdle);
@@ -228,7 +218,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         return last + 1;
     }
 
-    private RetailPlan? PlanOf(DeviceAddress car) => _options.Emsp?.Plans.Of(car.Id);
+    private RetailPlan? PlanOf(DeviceAddress car) => _options.Emsp.Plans.Of(car.Id);
 
     private Task PostAsync(HandlerInput input, CancellationToken ct) =>
         _inputs.Writer.WriteAsync(input, ct).AsTask();
@@ -244,7 +234,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _hasStarted = true;
         Start(state, ct);
         _charging.Recover(_store);
-        _adHoc?.Recover(ct);
+        _adHoc.Recover(ct);
         return Task.CompletedTask;
     }
 
@@ -259,7 +249,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         {
             await _tick.WaitAsync(Due.WhenWoken, _options.Wall, ct).ConfigureAwait(false);
             await PostAsync(new HandlerInput.Tick(), ct).ConfigureAwait(false);
-            await (_drivers?.Extender.StepAsync(ct) ?? Task.CompletedTask).ConfigureAwait(false);
+            await _drivers.Extender.StepAsync(ct).ConfigureAwait(false);
         }
     }
 
@@ -350,7 +340,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
 
             // In this order, an end that is dropped as late is also listed for staff.
             _charging.On(message);
-            _adHoc?.On(message, ct);
+            _adHoc.On(message, ct);
         }
         else if (message.Topic is UpTopic.State && !Broker.KnowsWhoIsConnected
             && message.TryRead(out StateBody? state) && state.Online)
@@ -375,14 +365,14 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _conflicts.Start(state);
         _news.Check(state.Calendar.Keys);
         _clearing.Start(state);
-        _drivers?.Start(state, ct);
+        _drivers.Start(state, ct);
     }
 
     private void Take(AppliedBlock block, CancellationToken ct)
     {
         _options.OnBlock?.Invoke(block);
         _own.On(block);
-        _drivers?.On(block);
+        _drivers.On(block);
         _trips.Look(block.After);
         _stations.Check(HandlerLedger.ListChangedEvses(block));
         _news.Check(HandlerLedger.ListChangedEvses(block));
@@ -393,7 +383,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _clearing.On(effect, block.After);
             _trips.On(effect);
             _news.On(effect, block.After);
-            _adHoc?.On(effect, ct);
+            _adHoc.On(effect, ct);
             if (effect is RulesChanged)
             {
                 Broker.AnnounceNode();

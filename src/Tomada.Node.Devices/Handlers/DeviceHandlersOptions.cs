@@ -15,7 +15,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Handlers;
 
 /// <summary>What the device side of a node is made of.</summary>
-public sealed record DeviceHandlersOptions
+internal sealed record DeviceHandlersOptions
 {
     public required HandlerLedger Ledger { get; init; }
 
@@ -64,14 +64,11 @@ public sealed record DeviceHandlersOptions
     /// </summary>
     public LiveAvailability? Owners { get; init; }
 
-    /// <summary>The sessions of the company's drivers. Default: none at other companies.</summary>
-    internal EmspService? Emsp { get; init; }
+    public required EmspService Emsp { get; init; }
 
-    /// <summary>The CPO's service. Without it, cards and reports are UNAVAILABLE.</summary>
-    internal CpoService? Cpo { get; init; }
+    public required CpoService Cpo { get; init; }
 
-    /// <summary>Keeps and checks signed meter values. Default: they are ignored.</summary>
-    internal SignedValueService? SignedValues { get; init; }
+    public required SignedValueService SignedValues { get; init; }
 
     /// <summary>Replaces the broker, as a simulation without sockets does.</summary>
     internal Func<DeviceLog, Func<NodeBody>, DeviceBroker>? CreateBroker { get; init; }
@@ -79,14 +76,8 @@ public sealed record DeviceHandlersOptions
     /// <summary>Receives each block before the handlers do. Default: nothing.</summary>
     internal Action<Ledger.AppliedBlock>? OnBlock { get; init; }
 
-    /// <summary>The wall clock. Default: that of <see cref="Ledger"/>.</summary>
-    public TimeProvider Wall
-    {
-        get => field ?? Ledger.Wall;
-        init;
-    }
+    public required TimeProvider Wall { get; init; }
 
     /// <summary>What an operator should know of.</summary>
-    public ILogger Logger { get; init; } = Microsoft.Extensions.Logging.Abstractions.NullLogger
-        .Instance;
+    public required ILogger Logger { get; init; }
 }

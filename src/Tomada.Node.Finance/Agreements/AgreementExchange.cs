@@ -51,14 +51,14 @@ internal sealed class AgreementExchange
     private readonly ConcurrentDictionary<CompanyId, bool> _due = [];
     private readonly Wakeup _wakeup = new();
     private readonly AgreementStore _store;
-    private readonly LedgerClient _ledger;
+    private readonly HandlerLedger _ledger;
     private readonly IPeerCalls _calls;
     private volatile ImmutableHashSet<CompanyId> _unreachable = [];
     private volatile ImmutableHashSet<CompanyId> _fetched = [];
     private int _memberChanges = -1;
     private int _failures;
 
-    public AgreementExchange(AgreementStore store, LedgerClient ledger, IPeerCalls calls)
+    public AgreementExchange(AgreementStore store, HandlerLedger ledger, IPeerCalls calls)
     {
         (_store, _ledger, _calls) = (store, ledger, calls);
         calls.Handle(StepsCall.Call, (from, call, _) => Task.FromResult(Serve(from, call)));
@@ -83,7 +83,7 @@ internal sealed class AgreementExchange
     internal async Task<Due> ExchangeAsync(CancellationToken ct)
     {
         // A node that is still catching up may not know a partner, or its newest key.
-        LedgerState state = _ledger.State;
+        LedgerState state = _ledger.State();
         if (_memberChanges != state.MemberHistory.Count)
         {
             _memberChanges = state.MemberHistory.Count;

@@ -26,11 +26,11 @@ internal sealed class AgreementStore
 
     private readonly Lock _gate = new();
     private readonly NodeStore _store;
-    private readonly LedgerClient _ledger;
+    private readonly HandlerLedger _ledger;
     private readonly SignMessage _sign;
     private volatile ImmutableSortedDictionary<CompanyId, PartnerSteps> _partners;
 
-    public AgreementStore(NodeStore store, LedgerClient ledger, SignMessage sign)
+    public AgreementStore(NodeStore store, HandlerLedger ledger, SignMessage sign)
     {
         (_store, _ledger, _sign) = (store, ledger, sign);
         _partners = store.Read(db => db.Select(
@@ -109,7 +109,7 @@ internal sealed class AgreementStore
                 .OfType<SignedStep>()
                 .Where(each => each.Step.IsWellFormed && each.Step.IsBetween(Self, partner))
                 .Where(each => each.Step.At.Since(_ledger.Now()) < AgreementLimits.AheadMax)
-                .Where(each => each.IsAuthentic(_ledger.State, Ed25519.Verify)),
+                .Where(each => each.IsAuthentic(_ledger.State(), Ed25519.Verify)),
         ];
         if (authentic.Length > 0)
         {
@@ -138,7 +138,7 @@ internal sealed class AgreementStore
     }
 
     private SignedStep SignNow(AgreementStep step) =>
-        new(step, _sign(step.SignedMessage(_ledger.State.Network)));
+        new(step, _sign(step.SignedMessage(_ledger.State().Network)));
 
     private PartnerSteps Index(CompanyId partner, ImmutableList<StoredStep> steps) =>
         new(steps, new AgreementBook(Self, partner, [.. steps.Select(each => each.Step)]));

@@ -16,7 +16,7 @@ namespace Tomada.Node.Control;
 /// invoiced it already, so later sales need another invoice number.
 /// </summary>
 internal sealed class LostMonth(
-    LedgerClient ledger, NodeStore store, EmspService emsp, DriverBills bills)
+    HandlerLedger ledger, NodeStore store, EmspService emsp, DriverBills bills)
 {
     private static readonly TimeSpan s_historyWait = TimeSpan.FromSeconds(5);
     private static readonly Backoff s_retry = new(s_historyWait, HealthLimits.InvoicesPeriod);
@@ -29,7 +29,7 @@ internal sealed class LostMonth(
             tasks.Add(new Worker("restored month", ct => CloseAsync(atMs, ct)) { Retry = s_retry });
         }
 
-        LedgerState state = ledger.State;
+        LedgerState state = ledger.State();
         if (store.Holds.EmptyAtMs is { } ms && state.MayPrecede(state.Genesis.Draft.Time, ms))
         {
             tasks.Add(new Worker("lost month", ct => CloseIfSoldAsync(ms, ct)) { Retry = s_retry });
@@ -47,7 +47,7 @@ internal sealed class LostMonth(
             return Due.In(s_historyWait);
         }
 
-        if (ledger.State.MayPrecede(first, emptyAtMs))
+        if (ledger.State().MayPrecede(first, emptyAtMs))
         {
             return await CloseAsync(emptyAtMs, ct);
         }
@@ -57,8 +57,8 @@ internal sealed class LostMonth(
 
     private async Task<Due> CloseAsync(long wallMs, CancellationToken ct)
     {
-        Timestamp at = ledger.State.Clock.ToLedger(new(wallMs));
-        BillMonth month = BillMonth.Of(ledger.State, at < ledger.Now() ? at : ledger.Now());
+        Timestamp at = ledger.State().Clock.ToLedger(new(wallMs));
+        BillMonth month = BillMonth.Of(ledger.State(), at < ledger.Now() ? at : ledger.Now());
         await bills.CloseOutsideAsync(month.Plus(-1), ct);
         await bills.CloseOutsideAsync(month, ct);
         if (emsp.Bills.Read(rows => rows.Outside.FindClosed()) < month.Number)

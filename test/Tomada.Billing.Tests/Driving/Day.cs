@@ -56,6 +56,9 @@ internal sealed record Day(Protocol Protocol, params Errand[] Errands)
     private const int ErrandsPerDay = 16;
     private const int LongOutageMinutes = 26 * 60;
 
+    /// <summary>Determines the delays of messages.</summary>
+    public long Seed { get; init; }
+
     /// <summary>Whether each EVSE is a station of its own.</summary>
     public bool HasTwoStations { get; init; }
 
@@ -77,7 +80,7 @@ internal sealed record Day(Protocol Protocol, params Errand[] Errands)
     {
         Dice dice = new(seed);
         Protocol[] all = [Protocol.Ocpp16, Protocol.Ocpi221, Protocol.Mqtt, Protocol.Ocpp201];
-        Day day = new(all[seed % all.Length]);
+        Day day = new(all[seed % all.Length]) { Seed = seed };
         bool isLimited = day.IsOcpp && dice.OneIn(3);
         day = day with
         {
@@ -94,6 +97,7 @@ internal sealed record Day(Protocol Protocol, params Errand[] Errands)
     }
 
     public override string ToString() => $"{Protocol}, {(HasTwoStations ? 2 : 1)} stations"
+        + $", seed {Seed}"
         + (HasSeparateGateway ? ", separate gateway" : "")
         + (LimitW is null ? "" : $", limit of {LimitW} W") + (IgnoresLimit ? ", ignored" : "");
 

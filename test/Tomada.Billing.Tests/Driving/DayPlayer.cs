@@ -37,10 +37,10 @@ internal sealed class DayPlayer(Day day, SimulatedNetwork network, Site site)
     {
         // Each errand and each neighbor has a driver of its own, which identifies its bills.
         IEnumerable<int> drivers = Enumerable.Range(DriverOf(0), 2 * day.Errands.Length);
-        await using SimulatedNetwork network = new(drivers, hasDeviceHandlers: true);
+        await using SimulatedNetwork network =
+            new(new VirtualTime(day.Seed), drivers, hasDeviceHandlers: true);
         network.Calls.LosesReply =
             (_, _, kind) => day.LosesHolderCalls && kind == HolderCall.Call.Kind;
-        await network.CpoNode.ServeDevicesAsync();
         await using Site site = day.Protocol switch
         {
             Protocol.Mqtt => new MqttSite(network, day),
@@ -185,7 +185,7 @@ internal sealed class DayPlayer(Day day, SimulatedNetwork network, Site site)
     private async Task FailAsync(Outage outage)
     {
         network.Messages.Add((Now, "outage", "begins"));
-        await Eventually.PoolIsEmptyAsync();
+        await network.Time.SettleAsync();
         await (outage.IsOfCpo ? site.LoseNodeAsync() : Task.CompletedTask);
         network.Calls.Cut(outage.IsOfCpo ? CpoId : EmspId);
         await network.StopAsync(outage.IsOfCpo ? CpoId : EmspId);

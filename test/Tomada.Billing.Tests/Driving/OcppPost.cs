@@ -33,7 +33,7 @@ internal sealed class OcppPost(SimulatedNetwork network, Protocol protocol, int?
     public async Task ConnectAsync()
     {
         Line.Start();
-        Line.Connect(_socket = new MemorySocket(Respond) { Wait = WaitAsync });
+        Line.Connect(_socket = new(network.Time.Traffic, Respond) { Wait = WaitAsync });
         await CallAsync(_sentAt is null ? _messages.Boot() : new("Heartbeat", []));
         await SendAsync(() => Task.CompletedTask);
         for (int connector = 1; connector <= (onlyEvse is null ? Story.Evses : 1); connector++)

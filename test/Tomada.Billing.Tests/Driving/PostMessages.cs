@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Tomada.Billing.Tests.Tellers;
-using Tomada.Billing.Tests.World;
 
 namespace Tomada.Billing.Tests.Driving;
 
@@ -20,7 +19,10 @@ internal sealed record PostTransaction(Car Car, int Connector, long StartWh)
 /// <summary>Writes and reads the messages of an <see cref="OcppPost"/> in either version.</summary>
 internal sealed class PostMessages(bool is16, VirtualTime time)
 {
-    private string Now => OcpiObjects.Time(time.Now);
+    /// <summary>How far the station's clock is ahead.</summary>
+    public TimeSpan ClockError { get; set; }
+
+    private string Now => OcpiObjects.Time(time.Now + ClockError);
 
     public static JsonNode? InfoOf(JsonNode? result) =>
         result?["idTagInfo"] ?? result?["idTokenInfo"];

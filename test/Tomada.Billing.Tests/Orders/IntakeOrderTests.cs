@@ -6,8 +6,6 @@ namespace Tomada.Billing.Tests.Orders;
 
 /// <summary>Sends a backend's messages in every order, while the node bills what it has.</summary>
 /// <remarks>Virtual time needs the only thread, so no other class may run meanwhile.</remarks>
-[Collection(nameof(IntakeOrderTests))]
-[CollectionDefinition(nameof(IntakeOrderTests), DisableParallelization = true)]
 public sealed class IntakeOrderTests
 {
     private const int OrdersMax = 24;

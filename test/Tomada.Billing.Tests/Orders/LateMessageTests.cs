@@ -5,7 +5,6 @@ using static Tomada.Billing.Tests.Orders.Message;
 namespace Tomada.Billing.Tests.Orders;
 
 /// <summary>A later message must not undo a payer, a bill or a decision of staff.</summary>
-[Collection(nameof(IntakeOrderTests))]
 public sealed class LateMessageTests
 {
     private static readonly Message s_ended = Completed("S1", 0, 60, 10);

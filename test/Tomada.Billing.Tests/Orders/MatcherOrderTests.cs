@@ -7,7 +7,6 @@ using Tomada.Node.Ocpi.Protocol;
 namespace Tomada.Billing.Tests.Orders;
 
 /// <summary>Gives the pure matcher the same objects in every order of arrival.</summary>
-[Collection(nameof(IntakeOrderTests))]
 public sealed class MatcherOrderTests
 {
     private const int OrdersMax = 120;

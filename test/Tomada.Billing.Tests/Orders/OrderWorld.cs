@@ -59,7 +59,7 @@ internal sealed class OrderWorld(SimulatedNetwork network, OcpiLink link)
     public static Task RunAsync(int rounds, Func<OrderWorld, Task> play) => Task.Run(async () =>
     {
         await using SimulatedNetwork created =
-            new(Enumerable.Range(Story.OwnDriver + 1, Cards * rounds));
+            new(VirtualTime.ForTest(), Enumerable.Range(Story.OwnDriver + 1, Cards * rounds));
         using OcpiLink backend = new(created, OcpiVersion.V221);
         DateTimeOffset now = created.Time.Now;
         backend.Lists[ModuleIds.Tariffs] = OcpiObjects.Tariff(new(100, 0, 0, 0), now);

@@ -10,7 +10,6 @@ using static Tomada.Billing.Tests.World.SimulatedNetwork;
 namespace Tomada.Billing.Tests.Orders;
 
 /// <summary>A reading is synced once, and no crash takes it from a bill.</summary>
-[Collection(nameof(IntakeOrderTests))]
 public sealed class ProgressCrashTests
 {
     [Fact]

@@ -169,6 +169,9 @@ internal sealed record Story(Protocol Protocol, Prices Prices, ImmutableArray<Ep
     /// <summary>The driver whose card is from the CPO itself.</summary>
     public const int OwnDriver = 9;
 
+    /// <summary>Determines the delays of messages.</summary>
+    public long Seed { get; init; }
+
     public Habit Habit { get; init; }
 
     /// <summary>Whether every card is the token of an eMSP outside the network.</summary>
@@ -189,6 +192,7 @@ internal sealed record Story(Protocol Protocol, Prices Prices, ImmutableArray<Ep
         .Prepend(Prices);
 
     public override string ToString() =>
-        $"{Protocol}, {Prices}, habit {Habit}" + (HasOutsidePayers ? ", outside payers" : "")
+        $"{Protocol}, {Prices}, habit {Habit}, seed {Seed}"
+        + (HasOutsidePayers ? ", outside payers" : "")
         + string.Concat(Episodes.Select(each => $"\n  {each}"));
 }

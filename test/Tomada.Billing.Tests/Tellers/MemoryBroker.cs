@@ -11,13 +11,19 @@ using Tomada.Primitives;
 namespace Tomada.Billing.Tests.Tellers;
 
 /// <summary>
-/// A station's MQTT connection without a socket. If the node runs no device handlers, requests go
+/// A device's MQTT connection without a socket. If the node runs no device handlers, requests go
 /// straight to the CPO's service.
 /// </summary>
-internal sealed class MemoryBroker(SimulatedNetwork network, DeviceAddress station) : IMqttClient
+internal sealed class MemoryBroker(
+    Traffic traffic, DeviceAddress station, Func<NodeBroker?> findBroker) : IMqttClient
 {
+    private readonly SimulatedNetwork? _direct;
     private long _sequence;
     private NodeBroker? _broker;
+
+    public MemoryBroker(SimulatedNetwork network, DeviceAddress station)
+        : this(network.Time.Traffic, station, () => network.CpoNode.Broker) =>
+        _direct = network.HasDeviceHandlers ? null : network;
 
     public event Func<MqttApplicationMessageReceivedEventArgs, Task>?
         ApplicationMessageReceivedAsync;
@@ -35,13 +41,13 @@ internal sealed class MemoryBroker(SimulatedNetwork network, DeviceAddress stati
     public MqttClientOptions Options { get; private set; } = null!;
 
     private NodeBody Node =>
-        new(true, 1, network.Ledger.Now(), 1, [1], network.Ledger.State.Network);
+        new(true, 1, _direct!.Ledger.Now(), 1, [1], _direct.Ledger.State.Network);
 
     public Task<MqttClientConnectResult> ConnectAsync(
         MqttClientOptions options, CancellationToken cancellationToken = default)
     {
-        _broker = network.CpoNode.Broker;
-        if (network.HasDeviceHandlers && _broker is null)
+        _broker = findBroker();
+        if (_direct is null && _broker is null)
         {
             throw new IOException("The node is down.");
         }
@@ -68,6 +74,7 @@ internal sealed class MemoryBroker(SimulatedNetwork network, DeviceAddress stati
     public async Task<MqttClientPublishResult> PublishAsync(
         MqttApplicationMessage applicationMessage, CancellationToken cancellationToken = default)
     {
+        await traffic.CarryAsync($"MQTT from {station.User}").WaitAsync(cancellationToken);
         if (!IsConnected)
         {
             throw new IOException("The connection is closed.");
@@ -101,10 +108,16 @@ internal sealed class MemoryBroker(SimulatedNetwork network, DeviceAddress stati
 
     public void Dispose() => IsConnected = false;
 
-    public Task DeliverAsync(string topic, byte[] payload)
+    public async Task DeliverAsync(string topic, byte[] payload)
     {
+        await traffic.CarryAsync($"MQTT to {station.User}");
+        if (!IsConnected)
+        {
+            return;
+        }
+
         MqttApplicationMessage message = new() { Topic = topic, PayloadSegment = payload };
-        return ApplicationMessageReceivedAsync!(
+        await ApplicationMessageReceivedAsync!(
             new(station.User, message, new MqttPublishPacket(), (_, _) => Task.CompletedTask));
     }
 
@@ -117,7 +130,7 @@ internal sealed class MemoryBroker(SimulatedNetwork network, DeviceAddress stati
                 return Reply.Refused(request.Id, ReplyCode.Invalid, why);
             }
 
-            return Reply.Done(request.Id, (await network.Cpo.Reports.ReportAsync(report))!);
+            return Reply.Done(request.Id, (await _direct!.Cpo.Reports.ReportAsync(report))!);
         }
 
         if (op != RequestOp.Authorize || !request.TryRead(out AuthorizeRequest? card, out _))
@@ -130,8 +143,8 @@ internal sealed class MemoryBroker(SimulatedNetwork network, DeviceAddress stati
         EvseId[] evses = card.Evse is { } named
             ? [named]
             : [.. Enumerable.Range(1, Story.Evses).Select(SimulatedNetwork.EvseOf)];
-        CardVerdict verdict =
-            await network.Cpo.Cards.AuthorizeAsync(station.Id, evses, card, CancellationToken.None);
+        CardVerdict verdict = await _direct!.Cpo.Cards.AuthorizeAsync(
+            station.Id, evses, card, CancellationToken.None);
         return verdict.Reply is { } accepted
             ? Reply.Done(request.Id, accepted)
             : Reply.Refused(request.Id, verdict.Code, verdict.Why!);
@@ -143,6 +156,6 @@ internal sealed class MemoryBroker(SimulatedNetwork network, DeviceAddress stati
         MessageId id = new(Guid.CreateVersion7());
         return DeliverAsync(
             station.DownPrefix + topic.Path,
-            Envelope.Encode(id, network.Ledger.Now(), 1, ++_sequence, body));
+            Envelope.Encode(id, _direct!.Ledger.Now(), 1, ++_sequence, body));
     }
 }

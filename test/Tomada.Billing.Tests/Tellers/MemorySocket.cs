@@ -6,9 +6,11 @@ using System.Threading.Channels;
 namespace Tomada.Billing.Tests.Tellers;
 
 /// <summary>The gateway's end of an OCPP connection in memory.</summary>
+/// <param name="traffic">Delays the frames.</param>
 /// <param name="respond">Returns the charging station's response to an action and its payload, or
 /// null if it does not support the action.</param>
-internal sealed class MemorySocket(Func<string, JsonNode, JsonObject?> respond) : WebSocket
+internal sealed class MemorySocket(Traffic traffic, Func<string, JsonNode, JsonObject?> respond)
+    : WebSocket
 {
     private readonly Channel<byte[]> _toGateway = Channel.CreateUnbounded<byte[]>();
     private readonly Dictionary<string, TaskCompletionSource<JsonNode?>> _calls = [];
@@ -29,7 +31,7 @@ internal sealed class MemorySocket(Func<string, JsonNode, JsonObject?> respond) 
     {
         string id = $"{_calls.Count}";
         _calls[id] = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        Write([2, id, action, payload.DeepClone()]);
+        _ = WriteAsync([2, id, action, payload.DeepClone()]);
         return _calls[id].Task;
     }
 
@@ -52,17 +54,7 @@ internal sealed class MemorySocket(Func<string, JsonNode, JsonObject?> respond) 
         bool endOfMessage,
         CancellationToken cancellationToken)
     {
-        JsonNode frame = JsonNode.Parse(buffer.AsSpan())!;
-        (int type, string id) = ((int)frame[0]!, (string)frame[1]!);
-        if (type == 2)
-        {
-            _ = RespondAsync(id, (string)frame[2]!, frame[3]!);
-        }
-        else
-        {
-            _calls[id].SetResult(type == 3 ? frame[2] : null);
-        }
-
+        _ = DeliverAsync(JsonNode.Parse(buffer.AsSpan())!);
         return Task.CompletedTask;
     }
 
@@ -80,13 +72,26 @@ internal sealed class MemorySocket(Func<string, JsonNode, JsonObject?> respond) 
 
     public override void Dispose() => Abort();
 
-    private async Task RespondAsync(string id, string action, JsonNode payload)
+    private async Task DeliverAsync(JsonNode frame)
     {
-        JsonObject? result = respond(action, payload);
+        await traffic.CarryAsync("OCPP to a station");
+        (int type, string id) = ((int)frame[0]!, (string)frame[1]!);
+        if (type != 2)
+        {
+            _calls[id].SetResult(type == 3 ? frame[2] : null);
+            return;
+        }
+
+        string action = (string)frame[2]!;
+        JsonObject? result = respond(action, frame[3]!);
         await Wait(action);
-        Write(result is null ? [4, id, "NotSupported", "", new JsonObject()] : [3, id, result]);
+        await WriteAsync(
+            result is null ? [4, id, "NotSupported", "", new JsonObject()] : [3, id, result]);
     }
 
-    private void Write(JsonArray frame) =>
+    private async Task WriteAsync(JsonArray frame)
+    {
+        await traffic.CarryAsync("OCPP from a station");
         _toGateway.Writer.TryWrite(Encoding.UTF8.GetBytes(frame.ToJsonString()));
+    }
 }

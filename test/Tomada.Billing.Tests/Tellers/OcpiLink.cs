@@ -5,9 +5,7 @@ using Microsoft.AspNetCore.Http;
 using Tomada.Billing.Tests.World;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
-using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Ocpi.Reservations;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Sqlite;
 
@@ -17,7 +15,8 @@ namespace Tomada.Billing.Tests.Tellers;
 internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
     : HttpMessageHandler
 {
-    private const string Name = "backend";
+    public const string Name = "backend";
+
     private const string Url = "https://backend.example/";
     private const string Token = "token";
 
@@ -37,6 +36,8 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
 
     public BackendEvses Evses { get; private set; } = null!;
 
+    public OcpiBridge Bridge => _bridge;
+
     public List<OcpiProblem> Problems => _bridge.Context.Problems.List(Name, null);
 
     public Task<string?> ResolveAsync(OcpiProblem problem, string action) =>
@@ -54,14 +55,8 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
         OcpiContext context = new(
             OcpiDatabase.Open(node.Folder, OcpiModules.Tables), node.Ledger, node.Tasks,
             network.Log, this);
-        SitesModule sites = new(context, _ => { });
-        ChargingModule charging = new(context, sites.Evses, node.Cpo, node.Cards, _ => true);
-        _bridge = new OcpiBridge(
-            context,
-            OnCommand is null
-                ? [sites, charging]
-                : [sites, charging, new ReservationsModule(context, sites.Evses, charging)],
-            () => false);
+        var (sites, charging, reservations) = node.Services.CreateCpoModules(context, _ => true);
+        _bridge = new(context, [sites, charging, reservations], node.Services.AreCardsHeld);
         (Evses, _stop) = (sites.Evses, new());
         if (context.Partners.Find(Name) is null)
         {
@@ -69,7 +64,7 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
         }
 
         _running = _bridge.RunAsync(_stop.Token);
-        await Eventually.PoolIsEmptyAsync();
+        await network.Time.SettleAsync();
     }
 
     public async Task StopAsync()
@@ -84,6 +79,7 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
     public async Task<OcpiReply> CallAsync(string method, string path, JsonObject body)
     {
         network.Messages.Add((network.Time.Now, $"{method} {path}", body));
+        await CarryAsync("request from the backend");
         OcpiContext context = _bridge.Context;
         OcpiDispatcher dispatcher = new(context.Handshake, context.Routes, network.Log)
         {
@@ -96,12 +92,15 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
         {
             Body = JsonNode.Parse(body.ToJsonString())!.AsObject(),
         };
-        return await dispatcher.DispatchAsync(exchange, _stop.Token);
+        OcpiReply reply = await dispatcher.DispatchAsync(exchange, _stop.Token);
+        await CarryAsync("response to the backend");
+        return reply;
     }
 
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)
     {
+        await CarryAsync("request to the backend").WaitAsync(cancellationToken);
         string[] path = request.RequestUri!.AbsolutePath.Split('/');
         if (path is [_, ModuleIds.Tokens, .., var card] && request.Method == HttpMethod.Put)
         {
@@ -118,12 +117,20 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
 
         string data = path[1] == ModuleIds.Commands
             ? $$"""{ "result": "{{result}}", "timeout": 30 }"""
-            : $"[{Lists.GetValueOrDefault(path[1])?.ToJsonString()}]";
+            : ListOf(Lists.GetValueOrDefault(path[1]));
+        await CarryAsync("response from the backend").WaitAsync(cancellationToken);
         return new HttpResponseMessage(HttpStatusCode.OK)
         {
             Content = new StringContent($$"""{ "status_code": 1000, "data": {{data}} }"""),
         };
     }
+
+    private static string ListOf(JsonNode? objects) =>
+        objects is JsonArray ? objects.ToJsonString() : $"[{objects?.ToJsonString()}]";
+
+    // Each HTTP request can use its own connection.
+    private Task CarryAsync(string link) =>
+        network.Time.Traffic.CarryAsync(link, keepsOrder: false);
 
     private OcpiConnection CreateConnection()
     {

@@ -130,7 +130,7 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
         }
 
         await PassMomentAsync();
-        _socket = new MemorySocket(Respond);
+        _socket = new MemorySocket(Network.Time.Traffic, Respond);
         _line.Connect(_socket);
         await Network.Time.RunAsync(
             _hasRebooted ? CallAsync("BootNotification", Boot) : CallAsync("Heartbeat", []));

@@ -128,8 +128,11 @@ internal abstract class Teller(SimulatedNetwork network) : IAsyncDisposable
         _queue.Clear();
         foreach (Func<Task> deliver in queued)
         {
-            await network.Time.RunAsync(deliver());
+            // The next message races with the consequences of this one.
+            await network.Time.AwaitAsync(deliver());
         }
+
+        await network.Time.SettleAsync();
     }
 
     /// <summary>Queues what the previous episode kept, and may keep this one's instead.</summary>

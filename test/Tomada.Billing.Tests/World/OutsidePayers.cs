@@ -3,11 +3,11 @@ using Tomada.Charging;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
+using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sessions;
-using Tomada.Node.Storage.History;
 
 namespace Tomada.Billing.Tests.World;
 
@@ -21,7 +21,7 @@ internal sealed class OutsidePayers : IDisposable
 
     private readonly SimulatedNode _node;
     private readonly OcpiContext _context;
-    private readonly BackendTokens _tokens;
+    private readonly EmspModule _module;
     private readonly DriverBills _bills;
 
     public OutsidePayers(SimulatedNode node, ErrorLog log)
@@ -29,10 +29,8 @@ internal sealed class OutsidePayers : IDisposable
         _node = node;
         _context = new OcpiContext(
             OcpiDatabase.Open(node.Folder, OcpiModules.Tables), node.Ledger, node.Tasks, log);
-        _tokens = new BackendTokens(_context, node.Cards.Backend, node.Emsp.Outside);
-        node.Emsp.Backends.Ask = new TokenAuthorizer(_context, _tokens, (_, _) => true).AskAsync;
-        _bills = new DriverBills(node.Ledger, node.Emsp.Bills, ReadSources);
-        node.Tasks.Add(_bills.CreateWorker());
+        _module = node.Services.CreateEmspModule(_context, new FeedDirectory(_context));
+        _bills = node.Services.Bills;
     }
 
     public static int DriverOf(OutsideSale sale) =>
@@ -64,7 +62,7 @@ internal sealed class OutsidePayers : IDisposable
             Hub, $"{PartyOf(driver)}", CardType.Rfid, SimulatedNetwork.CardOf(driver),
             $"C{driver}", TokenWhitelist.Always, isValid,
             _context.Clock.GetUtcNow().ToUnixTimeMilliseconds(), "Issuer", Rest: null);
-        await _tokens.StoreAsync([token with { IsOutside = true }]);
+        await _module.Tokens.StoreAsync([token with { IsOutside = true }]);
     }
 
     /// <summary>Reads the sales that are not credited. It checks that they add up to each eMSP's
@@ -102,16 +100,9 @@ internal sealed class OutsidePayers : IDisposable
 
     public void Dispose()
     {
-        _tokens.Dispose();
+        _module.Dispose();
         _context.Dispose();
     }
 
     private static OcpiParty PartyOf(int driver) => OcpiParty.Parse($"FR-{driver:D3}");
-
-    private SessionSources ReadSources() =>
-        new(new HistoryView(_node.Ledger.State(), Index: null!), _node.Ledger.Self)
-        {
-            Emsp = _node.Emsp,
-            Cpo = _node.Cpo.Store,
-        };
 }

@@ -6,7 +6,7 @@ using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Billing.Tests.World;
@@ -14,15 +14,14 @@ namespace Tomada.Billing.Tests.World;
 /// <summary>A CPO and an eMSP on the real ledger rules, without consensus and sockets.</summary>
 internal sealed class SimulatedNetwork : IAsyncDisposable
 {
-    private const string MemoryFolder = "/dev/shm";
-
     public SimulatedNetwork(
-        IEnumerable<int> drivers, bool hasDeviceHandlers = false, bool hasOutsidePayers = false)
+        VirtualTime time, IEnumerable<int> drivers, bool hasDeviceHandlers = false,
+        bool hasOutsidePayers = false, Rules? rules = null, SessionsConfig? sessions = null)
     {
         (HasDeviceHandlers, HasOutsidePayers) = (hasDeviceHandlers, hasOutsidePayers);
-        Database.LongWork = TaskCreationOptions.None;
-        Ledger = new LocalLedger(EmspId, Rules.Default, Time.Clock, CpoId);
-        Calls = new MemoryCalls(Time.Clock);
+        (Time, Sessions) = (time, sessions ?? new());
+        Ledger = new LocalLedger(EmspId, rules ?? Rules.Default, Time.Clock, CpoId);
+        Calls = new MemoryCalls(Time.Clock, Time.Traffic);
         (CpoNode, EmspNode) = (new(this, CpoId), new(this, EmspId));
         foreach (int driver in hasOutsidePayers ? [] : drivers)
         {
@@ -34,12 +33,11 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
 
     public static CompanyId CpoId { get; } = CompanyId.Parse("br-bbb");
 
-    /// <summary>In memory if the system has such a folder, because a sync is free there.</summary>
-    public string Folder { get; } = Path.Combine(
-        Directory.Exists(MemoryFolder) ? MemoryFolder : Path.GetTempPath(),
-        $"tomada-billing-{Guid.NewGuid():N}");
+    public string Folder { get; } = MemoryFolder.Create();
 
-    public VirtualTime Time { get; } = new();
+    public VirtualTime Time { get; }
+
+    public SessionsConfig Sessions { get; }
 
     public ErrorLog Log { get; } = new();
 
@@ -71,6 +69,8 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
 
     public static Timestamp ToLedger(DateTimeOffset time) => new(time.ToUnixTimeMilliseconds());
 
+    public SimulatedNode NodeOf(CompanyId company) => company == CpoId ? CpoNode : EmspNode;
+
     public SimulatedNode HomeOf(int driver) =>
         HasOutsidePayers || driver == Story.OwnDriver ? CpoNode : EmspNode;
 
@@ -83,33 +83,42 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
     /// <summary>Restarts a node without anything that it had only in memory.</summary>
     public async Task CrashAsync(CompanyId company, int downSeconds = 0)
     {
-        await Eventually.PoolIsEmptyAsync();
-        string folder = (company == CpoId ? CpoNode : EmspNode).Folder;
-        List<(string Path, byte[] Bytes)> disk =
-        [
-            .. Directory.GetFiles(folder, "*.db").Concat(Directory.GetFiles(folder, "*.db-wal"))
-                .Concat(Directory.GetFiles(Path.Combine(folder, Revision.FolderName)))
-                .Select(path => (path, File.ReadAllBytes(path))),
-        ];
+        await Time.SettleAsync();
+        DiskCopy disk = BackUp(company);
         await StopAsync(company);
-        disk.ForEach(each => File.WriteAllBytes(each.Path, each.Bytes));
+        disk.WriteBack();
         await Time.PassAsync(downSeconds);
+        await StartAsync(company);
+    }
+
+    /// <summary>Copies the databases of a running node.</summary>
+    public DiskCopy BackUp(CompanyId company) => new(NodeOf(company).Folder, Time.Now);
+
+    /// <summary>Restarts a node from a backup, with its cards and devices confirmed.</summary>
+    public async Task RestoreAsync(CompanyId company, DiskCopy backup)
+    {
+        await StopAsync(company);
+        backup.WriteBack();
+        using (NodeStore store = BusinessNode.OpenStore(NodeOf(company).Folder))
+        {
+            Node.Storage.RestoreRecord restore = new(Time.Now, backup.At, IsComplete: false);
+            store.LostTimes.Add(restore);
+            store.Write(db => RestoreHolds.Begin(db, restore, []));
+        }
+
         await StartAsync(company);
     }
 
     public async Task StopAsync(CompanyId company)
     {
-        await Time.RunAsync((company == CpoId ? CpoNode : EmspNode).DisposeAsync().AsTask());
+        await Time.RunAsync(NodeOf(company).DisposeAsync().AsTask());
     }
 
     public async Task StartAsync(CompanyId company)
     {
         SimulatedNode node = new(this, company);
         (CpoNode, EmspNode) = company == CpoId ? (node, EmspNode) : (CpoNode, node);
-        if (company == CpoId && HasDeviceHandlers)
-        {
-            await node.ServeDevicesAsync();
-        }
+        await node.Started;
     }
 
     /// <summary>Reads the CDRs and outside sales that stand, and all other sessions.</summary>

@@ -31,13 +31,13 @@ internal sealed class Company : IAsyncDisposable
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
     private readonly NodeStore _store;
     private readonly TimeProvider _wall;
-    private Task _running = Task.CompletedTask;
+    private BusinessNode _node = null!;
 
     private Company(Rules rules, TimeProvider? wall)
     {
         _wall = wall ?? new StallProofClock();
         Ledger = new LocalLedger(Id, rules);
-        _store = NodeStore.Open(_folder, DeviceStore.Extension);
+        _store = BusinessNode.OpenStore(_folder);
     }
 
     private MosquittoProcess? _mosquitto;
@@ -45,7 +45,7 @@ internal sealed class Company : IAsyncDisposable
 
     public LocalLedger Ledger { get; }
 
-    public DeviceHandlers Handlers { get; private set; } = null!;
+    public DeviceHandlers Handlers => _node.Handlers;
 
     /// <summary>Where devices connect in the clear, with a secret or a token.</summary>
     public IPEndPoint Plain => _mosquitto?.Listeners.Plain ?? Handlers.Embedded.EndPoint;
@@ -56,8 +56,6 @@ internal sealed class Company : IAsyncDisposable
     /// <summary>Where devices connect with a certificate.</summary>
     public IPEndPoint Certificates =>
         _mosquitto?.Listeners.Certificates ?? Handlers.Embedded.TlsEndPoint!;
-
-    private CancellationTokenSource _stop = new();
 
     public static async Task<Company> StartAsync(
         string mode = Embedded, Rules? rules = null, TimeProvider? wall = null)
@@ -80,9 +78,8 @@ internal sealed class Company : IAsyncDisposable
     /// it.</summary>
     public async Task RestartNodeAsync(Func<Task>? meanwhile = null)
     {
-        await StopNodeAsync();
+        await _node.DisposeAsync();
         await (meanwhile?.Invoke() ?? Task.CompletedTask);
-        _stop = new CancellationTokenSource();
         await StartNodeAsync();
     }
 
@@ -95,32 +92,21 @@ internal sealed class Company : IAsyncDisposable
 
     private async Task StartNodeAsync()
     {
-        Handlers = await DeviceHandlers.StartAsync(
-            new DeviceHandlersOptions
+        _node = new BusinessNode(_store, Ledger.Desk, Ledger.Sign, _wall)
+        {
+            Devices = wired => wired with
             {
-                Ledger = Ledger.Desk,
-                Store = _store,
-                DataDirectory = _folder,
                 Listen = s_free,
                 ListenTls = s_free,
                 ListenWebSocket = s_free,
                 External = _external?.Read(_folder),
-                Wall = _wall,
             },
-            Stop);
-        _running = Handlers.RunAsync(_stop.Token);
+        };
+        await _node.StartAsync();
         if (Handlers.Broker is ExternalBroker external)
         {
             await external.WaitUntilConnectedAsync(Stop);
         }
-    }
-
-    private async Task StopNodeAsync()
-    {
-        await _stop.CancelAsync();
-        await _running;
-        await Handlers.DisposeAsync();
-        _stop.Dispose();
     }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -147,7 +133,7 @@ internal sealed class Company : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await StopNodeAsync();
+        await _node.DisposeAsync();
         if (_mosquitto is not null)
         {
             await _mosquitto.DisposeAsync();

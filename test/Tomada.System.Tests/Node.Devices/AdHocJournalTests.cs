@@ -149,6 +149,7 @@ public sealed class AdHocJournalTests : IDisposable
     private static AdHocRecord Ended(int minute, Digest? payer) => new AdHocRecord(
         new AdHocState(),
         new ReportRequest(
-            new MessageId(Guid.CreateVersion7(At(minute).ToDateTimeOffset())), AdHocWorld.Evse,
+            new MessageId(Guid.CreateVersion7(At(minute).ToDateTimeOffset())),
+            EvseId.Parse("br-aaa/dc-1"),
             At(minute), [], payer)).End(SessionEndReason.Driver);
 }

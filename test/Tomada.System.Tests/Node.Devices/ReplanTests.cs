@@ -1,9 +1,7 @@
-using System.Net;
 using System.Threading.Channels;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;
-using Tomada.Node.Handlers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -29,26 +27,21 @@ public sealed class ReplanTests : IAsyncLifetime
 
     private readonly List<Task> _running = [];
     private readonly NodeStore _store;
-    private DeviceHandlers _desks = null!;
+    private BusinessNode _node = null!;
     private Station _station = null!;
     private CarClient _car = null!;
 
-    public ReplanTests() => _store = NodeStore.Open(_folder, DeviceStore.Extension);
+    public ReplanTests() => _store = BusinessNode.OpenStore(_folder);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
-        _desks = await DeviceHandlers.StartAsync(
-            new DeviceHandlersOptions
-            {
-                Ledger = _ledger.Desk,
-                Store = _store,
-                DataDirectory = _folder,
-                Listen = new IPEndPoint(IPAddress.Loopback, 0),
-                Roads = new(ShortJourney.Roads()),
-            },
-            Stop);
+        _node = new BusinessNode(_store, _ledger.Desk, _ledger.Sign, _ledger.Desk.Wall)
+        {
+            Devices = wired => wired with { Roads = new(ShortJourney.Roads()) },
+        };
+        await _node.StartAsync();
         _station = new Station(
             new StationOptions
             {
@@ -71,7 +64,6 @@ public sealed class ReplanTests : IAsyncLifetime
                 CableFolder = Path.Combine(_folder, "cables"),
             },
             new Progress<CarEvent>());
-        _running.Add(_desks.RunAsync(_stop.Token));
         _running.Add(_car.RunAsync(_stop.Token));
         _running.Add(_station.RunAsync(_stop.Token));
         await foreach (StationEvent each in _events.Reader.ReadAllAsync(Stop))
@@ -91,7 +83,7 @@ public sealed class ReplanTests : IAsyncLifetime
         await Task.WhenAll(_running);
         await _car.DisposeAsync();
         await _station.DisposeAsync();
-        await _desks.DisposeAsync();
+        await _node.DisposeAsync();
         _store.Dispose();
         _ledger.Dispose();
         _stop.Dispose();
@@ -260,8 +252,8 @@ public sealed class ReplanTests : IAsyncLifetime
     private LinkOptions Link(DeviceKind kind) => new()
     {
         Address = new DeviceAddress(s_company, kind, "one"),
-        Secret = _desks.Registry.Enroll(kind, "one"),
-        Broker = _desks.Embedded.EndPoint,
+        Secret = _node.Handlers.Registry.Enroll(kind, "one"),
+        Broker = _node.Handlers.Embedded.EndPoint,
         Folder = Path.Combine(_folder, DeviceAddress.KindName(kind)),
     };
 

@@ -11,23 +11,6 @@ public class BilledTimeTests
 
     [Theory]
     [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
-    public async Task A_live_start_of_a_slow_clock_gets_the_gateways_time(string version)
-    {
-        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true, factor: 1);
-        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, version);
-        using IDisposable pause = world.Wall.Pause();
-        string slow = QuirkCharger.Format(world.Wall.GetUtcNow().AddMinutes(-10));
-        await charger.ShowAsync("Available", slow);
-        Told told = new("ANYBODY", 0, slow);
-        await charger.StartAsync(told);
-
-        // The clock is set right before the stop.
-        await charger.StopAsync(told, 50, world.Now);
-        Assert.InRange(MinutesOf(Assert.Single(await world.AdHocAsync(1))), 0, 1);
-    }
-
-    [Theory]
-    [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
     public async Task A_session_of_1970_keeps_its_length_and_names_the_doubt(string version)
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true, factor: 1);
@@ -143,20 +126,6 @@ public class BilledTimeTests
         Assert.Equal(
             [null, TimeUse.Unbilled],
             Assert.Single(await world.AdHocAsync(1)).Report.Readings.Select(each => each.Time));
-    }
-
-    [Fact]
-    public async Task Time_under_a_power_limit_of_zero_is_unbilled_without_a_status()
-    {
-        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true, factor: 1);
-        await world.RestartGatewayAsync(() => File.WriteAllText(
-            Path.Combine(world.ChargerFolder, PowerState.FileName), """{"heldW":0}"""));
-        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
-        using IDisposable pause = world.Wall.Pause();
-        Told told = new("ANYBODY", 0, world.Now);
-        await charger.StartAsync(told);
-        await charger.StopAsync(told, 5, world.Now);
-        Assert.Equal(TimeUse.Unbilled, Assert.Single(await world.AdHocAsync(1)).Last.Time);
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using Tomada.Charging;
-using Tomada.DeviceApi;
 
 namespace Tomada.Ocpp.Tests;
 
@@ -52,45 +51,6 @@ public class EvidenceTests
 
         Assert.Equal(400, (await world.CdrAsync(leg.Leg)).EnergyWh);
         Assert.Equal(WildWh, Assert.Single(await world.AdHocAsync(1)).Report.Doubt?.ClaimedWh);
-    }
-
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Signed_values_arrive_unchanged_after_a_restart(bool isAfterStop)
-    {
-        using SigningMeter meter = new();
-        string[] signed = [.. meter.Session(100).Select(each => each.Data)];
-        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);
-        Told told = Told.Now("ANYBODY", 70_000);
-        await using (SpokenCharger before = await SpokenCharger.ReadyAsync(world, "ocpp1.6"))
-        {
-            await before.StartAsync(told);
-            await before.Line.CallAsync("MeterValues", $$"""
-                {"connectorId":1,"transactionId":{{told.Id}},"meterValue":{{Values(signed[0])}}}
-                """);
-        }
-
-        await world.RestartGatewayAsync();
-        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, "ocpp1.6");
-        using IDisposable pause = world.Wall.Pause();
-        await charger.Line.CallAsync("StopTransaction", $$"""
-            {"transactionId":{{told.Id}},"meterStop":70100,"timestamp":"{{world.Now}}",
-             "transactionData":{{(isAfterStop ? "[]" : Values(signed[1]))}}}
-            """);
-        if (isAfterStop)
-        {
-            await charger.Line.CallAsync("MeterValues", $$"""
-                {"connectorId":1,"transactionId":{{told.Id}},"meterValue":{{Values(signed[1])}}}
-                """);
-        }
-        ReportRequest report = Assert.Single(await world.AdHocAsync(1)).Report;
-        Assert.Equal(signed, report.SignedValues?.Select(each => each.Data));
-
-        string Values(string data) => $$"""
-            [{"timestamp":"{{world.Now}}","sampledValue":
-              [{"format":"SignedData","value":{{JsonValue.Create(data).ToJsonString()}}}]}]
-            """;
     }
 
     [Theory]

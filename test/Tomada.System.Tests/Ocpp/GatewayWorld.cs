@@ -3,14 +3,11 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
-using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Devices;
-using Tomada.Node.Handlers;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -45,11 +42,8 @@ internal sealed class GatewayWorld : IAsyncDisposable
 
     private static readonly CompanyId s_company = CompanyId.Parse("br-aaa");
 
-    private CancellationTokenSource _stop = new();
     private readonly NodeStore _store;
-    private CpoService _cpo = null!;
-    private DeviceHandlers _desks = null!;
-    private Task _deskWork = Task.CompletedTask;
+    private BusinessNode _node = null!;
     private CancellationTokenSource _stopGateway = new();
     private Task _gatewayWork = Task.CompletedTask;
     private Gateway _gateway = null!;
@@ -60,7 +54,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
 
     private GatewayWorld(int factor)
     {
-        _store = NodeStore.Open(Folder, DeviceStore.Extension, CpoStore.Extension);
+        _store = BusinessNode.OpenStore(Folder);
         Ledger = new LocalLedger(
             s_company,
             Rules.Default with
@@ -84,7 +78,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
 
     public LocalLedger Ledger { get; }
 
-    public CpoService Cpo => _cpo;
+    public CpoService Cpo => _node.Services.Cpo;
 
     public Heard Heard { get; } = new();
 
@@ -163,7 +157,8 @@ internal sealed class GatewayWorld : IAsyncDisposable
     /// <summary>The same of all of them.</summary>
     public Task ShownAsync(Func<IReadOnlyDictionary<EvseId, EvseStatus>, bool> isRight) =>
         Eventually.UntilAsync(
-            async () => isRight((await _desks.StationsAsync(Ct)).SelectMany(each => each.Evses)
+            async () => isRight((await _node.Handlers.StationsAsync(Ct))
+                .SelectMany(each => each.Evses)
                 .ToDictionary(each => each.Evse, each => each.Shown.Status)),
             "the node to show the expected EVSE status");
 
@@ -242,14 +237,14 @@ internal sealed class GatewayWorld : IAsyncDisposable
 
     /// <summary>Waits until the node has processed the end of so many ad hoc sessions.</summary>
     public Task<CpoSession[]> AdHocAsync(int count) => Eventually.UntilAsync(
-        () => _cpo.Store.List(new(), long.MaxValue, count + 1).Select(each => each.Session)
+        () => Cpo.Store.List(new(), long.MaxValue, count + 1).Select(each => each.Session)
             .Where(each => each.State != CpoState.Charging).ToArray(),
         ended => ended.Length >= count);
 
     /// <summary>Waits until the node has an ad hoc session that matches.</summary>
     public async Task<CpoSession> SessionAsync(Func<CpoSession, bool> which) =>
         (await Eventually.UntilAsync(
-            () => _cpo.Store.List(new(), long.MaxValue, 1).Select(each => each.Session).ToArray(),
+            () => Cpo.Store.List(new(), long.MaxValue, 1).Select(each => each.Session).ToArray(),
             newest => newest.Any(which)))[0];
 
     public Task WarnedAsync(string text) => Heard.UntilAsync<ChargerEvent.Odd>(
@@ -258,8 +253,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
     /// <summary>The company's node ends, and begins anew at the same address.</summary>
     public async Task RestartNodeAsync()
     {
-        await StopNodeAsync();
-        _stop = new CancellationTokenSource();
+        await _node.DisposeAsync();
         await StartNodeAsync();
     }
 
@@ -284,7 +278,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await StopGatewayAsync();
-        await StopNodeAsync();
+        await _node.DisposeAsync();
         _store.Dispose();
         Ledger.Dispose();
         Directory.Delete(Folder, recursive: true);
@@ -297,29 +291,15 @@ internal sealed class GatewayWorld : IAsyncDisposable
         return now + (time.Since(ledgerNow) / Factor);
     }
 
-    private async Task StartNodeAsync()
+    private Task StartNodeAsync()
     {
-        _cpo = new CpoService(_store, Ledger.Desk, Cards, Cards, Wall, NullLogger.Instance);
-        _desks = await DeviceHandlers.StartAsync(
-            new DeviceHandlersOptions
-            {
-                Ledger = Ledger.Desk,
-                Store = _store,
-                DataDirectory = Folder,
-                Listen = _broker,
-                Wall = Wall,
-                Cpo = _cpo,
-            },
-            Ct);
-        _deskWork = _desks.RunAsync(_stop.Token);
-    }
-
-    private async Task StopNodeAsync()
-    {
-        await _stop.CancelAsync();
-        await _deskWork.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await _desks.DisposeAsync();
-        _stop.Dispose();
+        _node = new BusinessNode(_store, Ledger.Desk, Ledger.Sign, Wall)
+        {
+            Calls = Cards,
+            Adjust = wired => wired with { AdjustCpo = cpo => cpo with { Cards = Cards } },
+            Devices = wired => wired with { Listen = _broker },
+        };
+        return _node.StartAsync();
     }
 
     private async Task StartGatewayAsync()
@@ -359,7 +339,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
                 PowerMaxW, [each]))];
         ChargerConfig charger = new(
             $"CP-{number}", $"cp-{number}",
-            _desks.Registry.Enroll(DeviceKind.Station, $"cp-{number}"),
+            _node.Handlers.Registry.Enroll(DeviceKind.Station, $"cp-{number}"),
             evses, password, FreeCharging: IsFree ? true : null);
         using StationKey key = StationKey.LoadOrCreate(
             Gateway.FolderOf(GatewayFolder, charger.Station));

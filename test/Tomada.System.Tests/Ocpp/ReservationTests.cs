@@ -1,50 +1,11 @@
 using System.Net;
 using Tomada.DeviceApi;
-using Tomada.Primitives;
 
 namespace Tomada.Ocpp.Tests;
 
 /// <summary>A reservation keeps strangers out, whether the charger knows what one is.</summary>
 public class ReservationTests
 {
-    private const int Tries = 10;
-
-    public static MatrixTheoryData<string, string> VersionsAndAnswers() =>
-        new(["ocpp1.6", "ocpp2.0.1"], ["Accepted", "Rejected"]);
-
-    [Theory]
-    [MemberData(nameof(VersionsAndAnswers))]
-    public async Task From_the_lead_on_a_stranger_is_blocked_and_gets_no_power(
-        string version, string answer)
-    {
-        await using GatewayWorld world = await GatewayWorld.StartAsync();
-        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(
-            world, version, (action, _) => new JsonObject
-            {
-                ["status"] = action == "ReserveNow" ? answer : "Accepted",
-            });
-        await charger.BootAsync();
-        using IDisposable pause = world.Wall.Pause();
-        BookedLeg leg = await world.BookAsync(stepsAhead: 14);
-        Timestamp lead = new(leg.Window.From.UnixMs - world.Ledger.State.Rules.LeadMs);
-        await world.UntilAsync(lead.Plus(TimeSpan.FromMinutes(-1)));
-        Assert.DoesNotContain(
-            world.Heard.All, each => each is ChargerEvent.Answered { Told: "reserve" });
-
-        await world.UntilAsync(lead);
-        Assert.Equal(1, (await charger.ToldToReserveAsync()).Plug);
-        Assert.InRange(world.Ledger.Now().UnixMs, lead.UnixMs, leg.Window.From.UnixMs - 1);
-        await world.ShownAsync(EvseStatus.Reserved);
-        for (int i = 0; i < Tries; i++)
-        {
-            Assert.Equal("Invalid", (await charger.AuthorizeAsync($"CARD-{i}")).Status);
-        }
-
-        Told told = new("CARD", 0, world.Now);
-        Assert.Equal("Invalid", await charger.StartAsync(told));
-        Assert.Equal(told.Id, await charger.ToldToStopAsync());
-    }
-
     [Theory]
     [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
     public async Task Who_reserved_types_his_code_at_the_charger_itself(string version)

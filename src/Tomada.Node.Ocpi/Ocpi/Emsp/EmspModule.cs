@@ -17,7 +17,6 @@ internal sealed class EmspModule : OcpiModule, IDisposable
 {
     private readonly OcpiContext _context;
     private readonly EmspService _emsp;
-    private readonly BackendTokens _tokens;
     private readonly RoamingPartners _partners;
     private readonly OutsideCards _outside;
     private readonly Func<Digest, CpoSession?> _findOwn;
@@ -31,14 +30,14 @@ internal sealed class EmspModule : OcpiModule, IDisposable
         context.PlanOf = connection => !connection.IsOwnBackend
             ? emsp.Plans.Of(BackendUse.LabelOf(connection.Name))
             : null;
-        _tokens = new BackendTokens(context, cards.Backend, emsp.Outside);
-        _ = new TokenPulls(context, _tokens);
+        Tokens = new BackendTokens(context, cards.Backend, emsp.Outside);
+        _ = new TokenPulls(context, Tokens);
         Follower = new(context, directory, emsp, signedValues, readHistory, findOwn);
         Sender = new SessionSender(context, Follower);
         Commands = new BackendCommands(context);
-        new SessionCommands(context, directory, emsp, _tokens, cards.Cards).AddTo(Commands);
-        _partners = new RoamingPartners(context, emsp, _tokens);
-        TokenAuthorizer authorizer = new(context, _tokens, IsAccepted);
+        new SessionCommands(context, directory, emsp, Tokens, cards.Cards).AddTo(Commands);
+        _partners = new RoamingPartners(context, emsp, Tokens);
+        TokenAuthorizer authorizer = new(context, Tokens, IsAccepted);
         emsp.Backends.Ask = authorizer.AskAsync;
         cards.Outside.IsAccepted = IsAccepted;
         cards.Outside.Discover = authorizer.DiscoverAsync;
@@ -46,6 +45,8 @@ internal sealed class EmspModule : OcpiModule, IDisposable
         bool IsAccepted(string connection, string party) =>
             emsp.Outside.Find(connection, OcpiParty.Parse(party).Company) is { IsOn: true };
     }
+
+    public BackendTokens Tokens { get; }
 
     public BackendCommands Commands { get; }
 
@@ -84,7 +85,7 @@ internal sealed class EmspModule : OcpiModule, IDisposable
         await _partners.RemoveAsync(partner.Name, _ => true);
         await Database.RunLongAsync(() =>
         {
-            _tokens.Cards.Erase(partner.Name);
+            Tokens.Cards.Erase(partner.Name);
             return true;
         });
         await _emsp.Plans.WriteAsync(
@@ -98,7 +99,7 @@ internal sealed class EmspModule : OcpiModule, IDisposable
     {
         _emsp.Backends.Ask = null;
         _outside.Discover = null;
-        _tokens.Dispose();
+        Tokens.Dispose();
     }
 
     /// <summary>Staff can bill these at any age. One that was billed before has a credit CDR.

@@ -18,6 +18,9 @@ internal sealed record CardNetwork(
     IReadOnlyCollection<CompanyId> Members, bool HasLists, bool IsHeld = false,
     DateTimeOffset? RestoredAt = null);
 
+/// <summary>Runs before and after each exchange of a list that allows a card offline.</summary>
+internal delegate Task CoverCards(CompanyId cpo, CancellationToken ct);
+
 /// <summary>Holds the company's cards, and exchanges card lists with the other members.</summary>
 internal sealed class CardService : IAsyncDisposable
 {
@@ -71,9 +74,6 @@ internal sealed class CardService : IAsyncDisposable
     public SentLists Sent { get; }
 
     public ReceivedLists Received { get; }
-
-    /// <summary>Runs before and after each exchange of a list that allows a card offline.</summary>
-    public Func<CompanyId, CancellationToken, Task>? OnOfflineList { get; set; }
 
     /// <summary>The other members; none if this company has left.</summary>
     public CompanyId[] Others => _network().Members is var members && members.Contains(Self)
@@ -158,23 +158,23 @@ internal sealed class CardService : IAsyncDisposable
         new CardStatus(this, _aliases, _network().HasLists, _wall).Read();
 
     /// <summary>Sends the list to every member, and erases the data of those that leave.</summary>
-    public void AddWorkers(Supervisor tasks) => tasks.Add(new Worker("card lists", async stop =>
+    public Worker CreateWorker(Supervisor tasks, CoverCards cover) => new("card lists", async ct =>
     {
         foreach (CompanyId cpo in _network().HasLists ? Others : [])
         {
             if (_sending.TryAdd(cpo, true))
             {
-                tasks.Add(new Worker($"card list for {cpo}", ct => SendAsync(cpo, ct))
+                tasks.Add(new Worker($"card list for {cpo}", stop => SendAsync(cpo, cover, stop))
                 {
                     Retry = s_retry,
                 });
             }
         }
 
-        await TidyAsync(stop);
+        await TidyAsync(ct);
         return Due.In(CardLimits.MembersPeriod);
     })
-    { Retry = s_retry });
+    { Retry = s_retry };
 
     /// <summary>Erases the lists of former members and the IDs of removed cards.</summary>
     public async Task TidyAsync(CancellationToken stop)
@@ -196,7 +196,7 @@ internal sealed class CardService : IAsyncDisposable
     }
 
     /// <summary>A sender finishes when its member leaves.</summary>
-    private async Task<Due> SendAsync(CompanyId cpo, CancellationToken stop)
+    private async Task<Due> SendAsync(CompanyId cpo, CoverCards cover, CancellationToken stop)
     {
         if (Others.Contains(cpo))
         {
@@ -209,9 +209,9 @@ internal sealed class CardService : IAsyncDisposable
             Task changed = Own.Changed;
 
             // The CPO accepts no card offline without a standing voucher, so that goes first.
-            await CoverAsync(cpo, sender, stop);
+            await CoverAsync(cpo, sender, cover, stop);
             Due due = await sender.StepAsync(changed, stop);
-            await CoverAsync(cpo, sender, stop);
+            await CoverAsync(cpo, sender, cover, stop);
             return due;
         }
 
@@ -220,9 +220,9 @@ internal sealed class CardService : IAsyncDisposable
         return Due.Done;
     }
 
-    private Task CoverAsync(CompanyId cpo, ListSender sender, CancellationToken stop) =>
-        OnOfflineList is { } cover && sender.IsResponding && Own.AllowsAnyOffline()
-            && Sent.Open(cpo).EndedAt is null
+    private Task CoverAsync(
+        CompanyId cpo, ListSender sender, CoverCards cover, CancellationToken stop) =>
+        sender.IsResponding && Own.AllowsAnyOffline() && Sent.Open(cpo).EndedAt is null
             ? cover(cpo, stop)
             : Task.CompletedTask;
 }

@@ -24,40 +24,36 @@ internal sealed class CpoService
     private readonly LostSessions _lost;
     private readonly SessionBilling _billing;
     private readonly Func<Digest, SessionWorker> _createWorker;
+    private readonly Func<UnlockCall, CancellationToken, Task<OrderResult?>> _unlockAtGateway;
 
     /// <summary>Opens the sessions in a database that has <see cref="CpoStore.Extension"/>.
-    /// Without the two functions for signed meter values, those values are ignored.</summary>
+    /// </summary>
     public CpoService(
-        NodeStore database, HandlerLedger ledger, IPeerCalls calls, ICards cards,
-        TimeProvider wall, ILogger logger, CheckSignedValues? checkSigned = null,
-        KeepSignedValues? keepSigned = null, int unusedPerEmspMax = CpoLimits.UnusedPerEmspMax,
-        FindEarlierTariff? findEarlier = null, FindRemovedEvse? findRemoved = null,
-        ListTariffsSince? listSince = null, Predicate<CpoSession>? mayBeInvoiced = null)
+        NodeStore database, HandlerLedger ledger, IPeerCalls calls, TimeProvider wall,
+        ILogger logger, CpoOptions options)
     {
         (_ledger, _index, Wall) = (ledger, database.History, wall);
-        Store = new CpoStore(database, wall);
+        (Store, _unlockAtGateway) = (options.Store, options.Unlock);
+        ICards cards = options.Cards;
         _book = new SessionBook(Store, new ReviewIndex(ledger), logger);
-        SessionPricing pricing = new(Store, findEarlier, findRemoved, listSince);
+        SessionPricing pricing =
+            new(Store, options.FindEarlier, options.FindRemoved, options.ListSince);
         VoucherChecks checks = new(ledger, wall, logger, _book, pricing);
         EmspCalls emsp = new(ledger, calls, wall, _book, pricing, checks);
         LedgerSubmitter submitter = new(ledger);
         LegUse legs = new(ledger, _book, pricing, submitter);
         _billing = new(
-            ledger, checkSigned ?? ((_, _, _) => null), keepSigned ?? ((_, _, _, _, _) => null),
-            _book, pricing, legs, submitter, new(CpoLimits.SubmissionsMax),
-            database.Holds.LostBeforeMs)
-        {
-            MayBeInvoiced = mayBeInvoiced,
-        };
+            ledger, options.CheckSigned, options.KeepSigned, _book, pricing, legs, submitter,
+            new(CpoLimits.SubmissionsMax), database.Holds.LostBeforeMs, options.MayBeInvoiced);
         RemoteOrders orders = new(
-            ledger, _stations, wall, unusedPerEmspMax, Store, _book, pricing, checks,
+            ledger, _stations, wall, options.UnusedPerEmspMax, Store, _book, pricing, checks,
             new HolderFinder(ledger, calls));
         StandingCovers covers = new(ledger, Store, _book, pricing, checks);
         Cards = new CardAuthorizer(ledger, calls, cards, wall, Store, pricing, checks, covers);
         Reports = new ReportIntake(ledger, wall, Store, _book, pricing);
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
-        Fees = new FeeCredits(ledger, Store, Holders, wall);
+        Fees = new FeeCredits(ledger, Store, Holders, wall, options.FindBalance);
         LateHolders = new LateHolders(ledger, Store, Fees);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers,
@@ -79,13 +75,6 @@ internal sealed class CpoService
     }
 
     public TimeProvider Wall { get; }
-
-    /// <summary>Unlocks a connector at the OCPP gateway. It returns null for other EVSEs.</summary>
-    public Func<UnlockCall, CancellationToken, Task<OrderResult?>> UnlockAtGateway
-    {
-        get;
-        init;
-    } = (_, _) => Task.FromResult<OrderResult?>(null);
 
     public CpoStore Store { get; }
 
@@ -141,7 +130,7 @@ internal sealed class CpoService
     /// <summary>Adds the service's workers. A failure is a defect or a failed disk.</summary>
     /// <param name="tasks">Runs them.</param>
     /// <param name="restoredAt">When a restore last lost sessions; null if none did.</param>
-    public void AddWorkers(Supervisor tasks, DateTimeOffset? restoredAt = null)
+    public void AddWorkers(Supervisor tasks, DateTimeOffset? restoredAt)
     {
         if (restoredAt is { } at)
         {
@@ -192,7 +181,7 @@ internal sealed class CpoService
                 ReplyCode.Unauthorized, $"the latest session at {call.Evse} is not one of {home}");
         }
 
-        return await UnlockAtGateway(call, ct) ?? OrderResult.Rejected(
+        return await _unlockAtGateway(call, ct) ?? OrderResult.Rejected(
             ReplyCode.Invalid, $"{call.Evse} cannot be unlocked remotely; call its operator");
     }
 

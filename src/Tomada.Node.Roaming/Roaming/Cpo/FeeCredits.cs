@@ -18,23 +18,23 @@ internal sealed class FeeCredits
     private readonly CpoStore _store;
     private readonly HolderIndex _holders;
     private readonly TimeProvider _wall;
+    private readonly Func<LegId, Money?> _findBalance;
     private readonly LedgerSubmitter _submitter;
     private readonly ConcurrentDictionary<LegId, Waiting> _fees = [];
     private readonly Wakeup _wakeup = new();
 
-    public FeeCredits(HandlerLedger ledger, CpoStore store, HolderIndex holders, TimeProvider wall)
+    public FeeCredits(
+        HandlerLedger ledger, CpoStore store, HolderIndex holders, TimeProvider wall,
+        Func<LegId, Money?> findBalance)
     {
         (_ledger, _store, _holders, _wall) = (ledger, store, holders, wall);
+        _findBalance = findBalance;
         _submitter = new(ledger);
         Gaps = new(ledger, wall);
         store.ListFees().ForEach(Keep);
     }
 
     public FeeGaps Gaps { get; }
-
-    /// <summary>Returns what is left of a fee after the credits in the history, including those
-    /// outside the ledger. It returns null if the history lacks the fee.</summary>
-    public Func<LegId, Money?> FindBalance { get; set; } = _ => null;
 
     /// <summary>Adds a fee that the state has. It is on disk when the task completes.</summary>
     public async Task AddAsync(LedgerState state, LegId leg)
@@ -166,7 +166,7 @@ internal sealed class FeeCredits
 
     /// <summary>Nobody can lower a fee that the history lacks, so its notice ends by itself.
     /// </summary>
-    private Money? FindOwed(BrokenLeg fee) => FindBalance(fee.Leg)
+    private Money? FindOwed(BrokenLeg fee) => _findBalance(fee.Leg)
         ?? (_ledger.State().Time.Since(fee.At) < CpoLimits.Retention ? fee.Penalty : null);
 
     /// <param name="Fee">The fee.</param>

@@ -22,19 +22,15 @@ internal delegate Digest? KeepSignedValues(
 internal sealed class SessionBilling(
     HandlerLedger ledger, CheckSignedValues checkSigned, KeepSignedValues keepSigned,
     SessionBook book, SessionPricing pricing, LegUse legs, LedgerSubmitter submitter,
-    SemaphoreSlim slots, long? lostBeforeMs)
+    SemaphoreSlim slots, long? lostBeforeMs, Predicate<CpoSession>? mayBeInvoiced)
 {
     private readonly EarlierReports _earlier = new(ledger);
 
-    /// <summary>Returns whether a restore may have lost a session's invoice to an outside eMSP.
-    /// </summary>
-    public Predicate<CpoSession>? MayBeInvoiced { get; init; }
-
     /// <summary>Returns the session with that doubt, or null if this changes nothing.</summary>
     public CpoSession? DoubtInvoice(CpoSession session, bool isDecisionOld = false) =>
-        MayBeInvoiced is not null
+        mayBeInvoiced is not null
         && session.Apply(new CpoEvent.InvoiceInDoubt(isDecisionOld)) is var next
-        && !ReferenceEquals(next, session) && MayBeInvoiced(session)
+        && !ReferenceEquals(next, session) && mayBeInvoiced(session)
             ? next
             : null;
 

@@ -18,8 +18,8 @@ internal delegate RemovedEvse? FindRemovedEvse(LedgerState state, EvseId evse, T
 
 /// <summary>Stores the tariffs that sessions pinned, and prices the sessions with them.</summary>
 internal sealed class SessionPricing(
-    CpoStore store, FindEarlierTariff? findEarlier = null, FindRemovedEvse? findRemoved = null,
-    ListTariffsSince? listSince = null)
+    CpoStore store, FindEarlierTariff findEarlier, FindRemovedEvse findRemoved,
+    ListTariffsSince listSince)
     : SessionCosts
 {
     private readonly ConcurrentDictionary<Digest, TariffContent> _tariffs = [];
@@ -41,7 +41,7 @@ internal sealed class SessionPricing(
     public ImmutableArray<Offer> Pin(LedgerState state, EvseId evse, Timestamp startedAt)
     {
         if (!state.Evses.ContainsKey(evse)
-            && findRemoved?.Invoke(state, evse, startedAt) is { } old)
+            && findRemoved(state, evse, startedAt) is { } old)
         {
             return Offer.Of(
                 old.Terms.Published, id => old.Tariffs[id] is { } then ? Keep(then) : null);
@@ -50,7 +50,7 @@ internal sealed class SessionPricing(
         return
         [
             .. Pin(state, evse).Select(offer =>
-                findEarlier?.Invoke(state, offer, startedAt) is { } earlier
+                findEarlier(state, offer, startedAt) is { } earlier
                     ? offer with { Tariff = Keep(earlier) }
                     : offer),
         ];
@@ -58,7 +58,7 @@ internal sealed class SessionPricing(
 
     /// <summary>Lists an offer with each tariff that its connector has had since a time.</summary>
     public IEnumerable<Offer> PinSince(LedgerState state, Offer offer, Timestamp at) =>
-        (listSince?.Invoke(state, offer, at) ?? [])
+        listSince(state, offer, at)
             .Select(tariff => offer with { Tariff = Keep(tariff) });
 
     /// <summary>Finds the offers that a session's connector had at other starts.</summary>
@@ -75,7 +75,7 @@ internal sealed class SessionPricing(
     /// <summary>Finds an EVSE in the state, or else as it was when a session started.</summary>
     public EvseTerms? FindEvse(LedgerState state, EvseId evse, Timestamp? startedAt) =>
         EvseTerms.Find(state, evse)
-        ?? (startedAt is { } start ? findRemoved?.Invoke(state, evse, start)?.Terms : null);
+        ?? (startedAt is { } start ? findRemoved(state, evse, start)?.Terms : null);
 
     /// <summary>Stores a tariff. Returns false if it has already left the ledger's state.</summary>
     public bool TryPin(LedgerState state, Digest hash)

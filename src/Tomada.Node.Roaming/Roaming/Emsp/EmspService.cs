@@ -38,24 +38,24 @@ internal sealed partial class EmspService : IAsyncDisposable
     /// <summary>Opens the store and serves the calls; <see cref="RunAsync"/> does the work.
     /// </summary>
     public EmspService(
-        string dataDirectory, HandlerLedger ledger, IPeerCalls calls, ICards cards,
-        SignMessage sign, Func<LegId, DriverLeg?> findLeg, SessionsConfig config,
-        Func<bool> areCardsHeld, TimeProvider wall, ILogger logger,
-        int unbilledPerCpoMax = EmspLimits.UnbilledPerCpoMax)
+        string dataDirectory, HandlerLedger ledger, IPeerCalls calls, SignMessage sign,
+        SessionsConfig config, TimeProvider wall, ILogger logger, EmspOptions options)
     {
+        (ICards cards, Func<bool> areCardsHeld) = (options.Cards, options.AreCardsHeld);
         (_ledger, _calls, _cards, Config, Logger) = (ledger, calls, cards, config, logger);
-        _legSources = [findLeg];
+        _legSources = [options.FindLeg];
         _store = new EmspStore(
             dataDirectory, rows => rows.Prune(ledger.State().TimeLessOutages(ledger.Now())));
         Spending = new(ledger, _store.Write(rows => rows.Terms.KeepLimits(config, ledger.Now())));
         Standing = new StandingSender(ledger, calls, sign, config);
         Tariffs = new TariffHistory(ledger, _store, Standing.Follow);
-        Plans = new RetailPlans(ledger, _store, FindLeg);
+        Plans = new RetailPlans(ledger, _store, FindLeg, options.FindOwn, options.Agreed);
         Bills = new BillStore(ledger, _store);
         Outside = new OutsideParties(ledger, _store);
         _dueLegs = new DueLegs(ledger, FindLeg);
         _issuer = new(
-            ledger, cards, sign, _dueLegs, Spending, Plans, areCardsHeld, unbilledPerCpoMax);
+            ledger, cards, sign, _dueLegs, Spending, Plans, areCardsHeld,
+            options.UnbilledPerCpoMax);
         _tracker = new ProgressTracker(ledger, cards, FindLeg, Spending, _issuer, Plans);
         (_starts, _cdrs) = (new(ledger, FindLeg, _issuer), new(ledger, FindLeg, Plans));
         Backends = new BackendSessions(ledger, cards, FindLeg, areCardsHeld, _store, _issuer);

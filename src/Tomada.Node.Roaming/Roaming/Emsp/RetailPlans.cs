@@ -8,13 +8,11 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <summary>Keeps the company's retail plans, and applies them to its sessions. Thread-safe.
 /// </summary>
 internal sealed class RetailPlans(
-    HandlerLedger ledger, EmspStore store, Func<LegId, DriverLeg?> findLeg)
+    HandlerLedger ledger, EmspStore store, Func<LegId, DriverLeg?> findLeg,
+    Func<Digest, CpoSession?> findOwn, AgreedRules agreed)
 {
-    /// <summary>Finds the CPO's record of an authorization at the company's own EVSEs.</summary>
-    public Func<Digest, CpoSession?> FindOwn { get; set; } = _ => null;
-
     /// <summary>Finds the discounts of the company's roaming agreements.</summary>
-    public AgreedRules Agreed { get; set; } = (_, _) => [];
+    public AgreedRules Agreed => agreed;
 
     /// <summary>Returns a driver's present plan; null for the list price.</summary>
     public RetailPlan? Of(string driver) =>
@@ -55,7 +53,7 @@ internal sealed class RetailPlans(
         RetailPrice? price = session.Cdr switch
         {
             null when voucher?.Owner == ledger.Self && session.HasEnded
-                && FindOwn(voucher.Id) is { } local =>
+                && findOwn(voucher.Id) is { } local =>
                 OwnSale.Of(session, local, [.. tariffs]).Price,
             null => plan.Price(
                 list.Evse, tariffs, voucher?.TimeZone ?? TimeZoneOf(state, list.Evse),

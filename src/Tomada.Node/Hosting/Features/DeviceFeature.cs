@@ -3,7 +3,6 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Chargers;
-using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
@@ -12,9 +11,6 @@ using Tomada.Node.Control.Setup;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Plans;
-using Tomada.Node.Roaming.Cpo;
-using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Node.Telemetry;
 
@@ -24,15 +20,11 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed class DeviceFeature(
     NodeSettings settings,
     NodeStore store,
-    HealthSources health,
     ReplicationLoop loop,
-    CpoService cpo,
-    SignedValueService signed,
-    EmspService emsp,
+    BusinessServices business,
     CurrentRoads roads,
     Supervisor tasks,
-    ILoggerFactory logs,
-    ILogger<DeviceHandlers> logger) : NodeFeature<DeviceHandlers>
+    ILoggerFactory logs) : NodeFeature<DeviceHandlers>
 {
     public static IServiceCollection Register(IServiceCollection services) => services
         .AddFeature<DeviceFeature, DeviceHandlers>()
@@ -45,31 +37,19 @@ internal sealed class DeviceFeature(
     public override async Task<DeviceHandlers> StartAsync(CancellationToken cancellationToken)
     {
         MqttConfig mqtt = settings.Config.Mqtt;
-        DeviceHandlers handlers = await DeviceHandlers.StartAsync(
-            new DeviceHandlersOptions
+        DeviceHandlers handlers = await business.ServeDevicesAsync(
+            wired => wired with
             {
-                Ledger = HandlerLedger.Of(loop.Desk),
-                Store = store,
-                DataDirectory = settings.DataDirectory,
                 Listen = mqtt.Listen ?? new(IPAddress.Loopback, 0),
                 External = mqtt.External?.Read(settings.DataDirectory),
                 ListenTls = mqtt.Tls,
                 ListenWebSocket = mqtt.WebSocket,
                 Names = settings.Config.DeviceNames,
-                Logger = logger,
-                Wall = tasks.Clock,
                 OnBlock = new LedgerLog(settings.Config.Company, logs).Write,
                 Receipts = new TripReceipts(loop.Desk, loop.Log, store).FindAsync,
                 Owners = LiveAvailability.Of(loop.Outlooks),
                 Roads = roads,
-                Cpo = cpo,
-                Emsp = emsp,
-                SignedValues = signed,
-            },
-            tasks.Stopping);
-        health.Add(handlers.Broker.CheckHealth);
-        health.Add(handlers.Plans.CheckHealth);
-        handlers.AddWorkers(tasks);
+            });
         tasks.Add(loop.Outlooks.CreateWorker(handlers.StationsAsync));
         return handlers;
     }

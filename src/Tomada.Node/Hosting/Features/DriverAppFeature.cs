@@ -13,7 +13,6 @@ using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sessions;
 using Tomada.Node.Storage;
@@ -27,7 +26,7 @@ internal sealed class DriverAppFeature(
     LedgerClient ledger,
     CardService cards,
     EmspService emsp,
-    CpoService cpo,
+    BusinessServices business,
     DeviceHandlers devices,
     OcpiService ocpi,
     HistoryReader histories,
@@ -52,9 +51,7 @@ internal sealed class DriverAppFeature(
         FaultReports reports = new(store, chain, peers.Calls);
         Subscriptions subscriptions = new(store, registry, settings);
         PushSender push = new(settings, subscriptions, tasks, logger);
-        SessionRecords records = new(
-            chain.Self, new(store), registry, devices.Timeline.TripsOf, emsp, cpo.Store,
-            store.Holds.LostBeforeMs);
+        SessionRecords records = business.Records;
         NoticeSource notices = new(chain, records.CarOf, push.Enqueue);
         emsp.Progressed += notices.Take;
         DriverAppService service = new(
@@ -69,10 +66,7 @@ internal sealed class DriverAppFeature(
     private static DriverBills StartBills(IServiceProvider node)
     {
         DriverAppService app = node.GetRequiredService<DriverAppService>();
-        DriverBills bills =
-            new(app.Ledger, app.Emsp.Bills, () => app.Records.In(app.Histories.Current));
         Supervisor workers = node.GetRequiredService<Supervisor>();
-        workers.Add(bills.CreateWorker());
         AgreementStore agreements = node.GetRequiredService<AgreementStore>();
         OcpiService backends = node.GetRequiredService<OcpiService>();
         TimeSpan period = SessionHistoryLimits.BookingInterval;
@@ -80,7 +74,7 @@ internal sealed class DriverAppFeature(
             "credits for drivers", period,
             ct => app.Emsp.Bills.PassOnAsync(agreements.Credits, AnnounceAsync, ct),
             new(period, period)));
-        return bills;
+        return node.GetRequiredService<BusinessServices>().Bills;
 
         Task AnnounceAsync(IssuedCredit credit) => backends.Bridge is { } bridge
             ? AdjustedCdrs.ListAsync(bridge.Context, credit)

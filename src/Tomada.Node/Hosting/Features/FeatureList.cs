@@ -42,6 +42,12 @@ internal static class FeatureList
         this IServiceCollection services, Func<IServiceProvider, T> create)
         where T : class => services.AddStep((all, _) => Task.FromResult(create(all)));
 
+    /// <summary>Provides one of the business services from this point of the start.</summary>
+    public static IServiceCollection AddBusiness<T>(
+        this IServiceCollection services, Func<BusinessServices, T> select)
+        where T : class =>
+        services.AddStarted(all => select(all.GetRequiredService<BusinessServices>()));
+
     /// <summary>Adds a feature that registers its own services, tables and routes.</summary>
     public static IServiceCollection Add(
         this IServiceCollection services, Func<IServiceCollection, IServiceCollection> register) =>

@@ -5,7 +5,6 @@ using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Http;
-using Tomada.Node.Keys;
 using Tomada.Node.Partners;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Disputes;
@@ -26,15 +25,14 @@ internal static class FinanceFeature
             all.GetRequiredService<ReplicationLoop>().Log,
             all.GetRequiredService<NodeStore>().Chain))
         .AddSingleton(AgreementStore.Extension)
-        .AddStarted(all => ActivatorUtilities.CreateInstance<AgreementStore>(
-            all, all.GetRequiredService<NodeKeys>().SignIdentity))
+        .AddBusiness(all => all.Agreements)
         .AddSingleton<RebateCalculator>()
         .AddSingleton<AdjustmentAccounts>()
         .AddSingleton<AgreementDuties>()
         .AddStarted(all => ActivatorUtilities.CreateInstance<RebateComparison>(
             all, all.GetRequiredService<PeerNetwork>().Calls))
         .AddStarted(StartAgreements)
-        .AddStarted(StartCredits)
+        .AddBusiness(all => all.Credits)
         .AddSingleton<BankService>()
         .AddSingleton<InvoiceEndpoints>()
         .AddStarted(StartPayerDuties)
@@ -66,7 +64,6 @@ internal static class FinanceFeature
         Supervisor tasks = node.GetRequiredService<Supervisor>();
         tasks.Add(
             Worker.Every("partner debts", period, accounts.RefreshAsync, new(period, period)));
-        ActivatorUtilities.CreateInstance<LostMonth>(node).AddWorkers(tasks);
         node.GetRequiredService<HealthSources>().Add(accounts.CheckHealth);
         return accounts;
     }
@@ -96,22 +93,11 @@ internal static class FinanceFeature
 
     private static AgreementExchange StartAgreements(IServiceProvider node)
     {
-        AgreementExchange exchange = ActivatorUtilities.CreateInstance<AgreementExchange>(
-            node, node.GetRequiredService<PeerNetwork>().Calls);
         Supervisor tasks = node.GetRequiredService<Supervisor>();
         tasks.Add(node.GetRequiredService<RebateCalculator>().CreateWorker());
-        tasks.Add(exchange.CreateWorker());
         node.GetRequiredService<HealthSources>()
             .Add(node.GetRequiredService<AgreementDuties>().Check);
-        return exchange;
-    }
-
-    private static CreditIssuer StartCredits(IServiceProvider node)
-    {
-        CreditIssuer issuer = ActivatorUtilities.CreateInstance<CreditIssuer>(node);
-        LedgerClient ledger = node.GetRequiredService<LedgerClient>();
-        ledger.FindConflict = body => issuer.FindRepeatedCredit(ledger.State, body);
-        return issuer;
+        return node.GetRequiredService<BusinessServices>().Exchange;
     }
 
     private static PayerDuties StartPayerDuties(IServiceProvider node)

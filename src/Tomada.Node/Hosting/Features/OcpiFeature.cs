@@ -12,13 +12,8 @@ using Tomada.Node.Ocpi.Hub;
 using Tomada.Node.Ocpi.Reservations;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Peers;
-using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Roaming.Cpo;
-using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
-using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Hosting.Features;
@@ -29,11 +24,7 @@ internal sealed class OcpiFeature(
     NodeStore store,
     PeerNetwork peers,
     LedgerClient ledger,
-    HistoryReader history,
-    CardService cards,
-    SignedValueService signed,
-    EmspService emsp,
-    CpoService cpo,
+    BusinessServices business,
     DeviceHandlers devices,
     HealthSources health,
     Supervisor tasks,
@@ -67,23 +58,17 @@ internal sealed class OcpiFeature(
             RestoredAtMs = store.Holds.Restore?.At.ToUnixTimeMilliseconds(),
         };
         FeedModule feed = new(context, peers.Calls, devices.StationsAsync, IsFeedPublic);
-        SitesModule sites = new(
-            context, evses => devices.Statuses.Backends = evses is null ? null : evses.Describe);
+        (SitesModule sites, ChargingModule charging, ReservationsModule reservations) =
+            business.CreateCpoModules(context, IsConnected);
         feed.IsBackendTariff = sites.Evses.Owns;
-        ChargingModule charging = new(context, sites.Evses, cpo, cards, IsConnected);
-        ReservationsModule reservations = new(context, sites.Evses, charging);
-        EmspModule drivers = new(
-            context, feed.Directory, cards, emsp, signed, ReadHistory, cpo.Store.FindByGrant);
-        BookingsModule bookings =
-            BookingsModule.Create(context, drivers, emsp, devices.BackendTrips, ReadHistory);
+        EmspModule drivers = business.CreateEmspModule(context, feed.Directory);
+        BookingsModule bookings = BookingsModule.Create(
+            context, drivers, business.Emsp, devices.BackendTrips, business.ReadHistory);
         HubModule hub = new(context, IsConnected);
         return new OcpiBridge(
             context, [feed, sites, charging, reservations, drivers, bookings, hub],
-            () => store.Holds.IsHeld(HoldKind.Cards), settings.Config.Ocpi?.Listen,
-            settings.Config.OnePortUrl);
+            business.AreCardsHeld, settings.Config.Ocpi?.Listen, settings.Config.OnePortUrl);
     }
-
-    private HistoryView ReadHistory() => history.Current;
 
     private bool IsConnected(CompanyId company) =>
         company == _chain.Self || peers.Reachable.Contains(company);

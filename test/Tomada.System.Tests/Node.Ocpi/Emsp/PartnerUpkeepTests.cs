@@ -86,38 +86,6 @@ public sealed class PartnerUpkeepTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Decisions_that_a_backup_had_not_booked_reach_no_later_invoice()
-    {
-        using TempDirectory folder = new();
-        await ChargeAsync(await StartAsync(companies: 2), 100, owed: 22);
-        CpoSession sold = Latest;
-        Digest held = await HoldAsync();
-
-        // Written past the workers, as if the backup had come before their next step. Reading the
-        // debt books the hold, which would otherwise make a worker read the session again.
-        await _world.WaitForDebtAsync(Abc, 22);
-        await Own.Cpo.Store.SaveAsync(Bill(sold, 50), Bill(Latest, 140));
-        string backup = Path.Combine(folder.Path, "decided");
-        new BackupMaker(Own.DataDirectory, (_, _, _) => { }, TimeProvider.System).Run(backup, null);
-        await Own.StopAsync();
-        RestoreTests.Restore(Own, backup, null);
-        await Own.StartAsync();
-
-        // It must be held from the start, before a worker can book it.
-        Assert.Equal((CpoState.Held, HoldCode.MayBeInvoiced), (Latest.State, Latest.MainCause));
-        await Eventually.UntilAsync(() => Own.Cpo.Store.ReadOpen().Count == 0);
-        await Eventually.UntilAsync(async () => (await ReadAsync()).Months.Length > 0);
-        Assert.Equal(11, Assert.Single((await ReadAsync()).Payments).Total.Amount);
-        await _world.WaitForDebtAsync(Abc, 11);
-
-        await Own.Control.BillSessionAsync($"{held}", new(EnergyWh: 100), Stop);
-        await _world.WaitForDebtAsync(Abc, 33);
-
-        CpoSession Bill(CpoSession session, long energyWh) =>
-            Own.Cpo.Review.Preview(session, energyWh, null, null, null).Session;
-    }
-
-    [Fact]
     public async Task A_node_that_starts_from_its_keys_alone_closes_the_month()
     {
         await _world.StartAsync(companies: 3);

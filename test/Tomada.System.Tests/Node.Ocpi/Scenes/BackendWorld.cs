@@ -8,7 +8,6 @@ using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Reservations;
-using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming;
 using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
@@ -200,11 +199,7 @@ internal sealed class BackendWorld : SceneWorld
         _tasks = new Supervisor(Time, NullLogger.Instance, CancellationToken.None);
         OcpiContext context = new(
             OcpiDatabase.Open(Folder, OcpiModules.Tables), Desk, _tasks, NullLogger.Instance);
-        SitesModule sites = new(
-            context, evses => Handlers.Statuses.Backends = evses is null ? null : evses.Describe);
-        ChargingModule charging = new(context, sites.Evses, Service, Cards, _ => true);
-        return new OcpiBridge(
-            context, [sites, charging, new ReservationsModule(context, sites.Evses, charging)],
-            () => false);
+        var (sites, charging, reservations) = Services.CreateCpoModules(context, _ => true);
+        return new OcpiBridge(context, [sites, charging, reservations], Services.AreCardsHeld);
     }
 }

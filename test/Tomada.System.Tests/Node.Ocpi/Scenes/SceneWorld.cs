@@ -1,13 +1,10 @@
-using System.Net;
 using System.Threading.Channels;
-using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Devices;
 using Tomada.Node.Handlers;
-using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Hosting;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
@@ -32,20 +29,17 @@ internal abstract class SceneWorld : IAsyncDisposable
     private readonly List<Task> _running = [];
     private readonly SteppedStopwatch _nodeClock = new();
     private readonly NodeStore _store;
-    private CancellationTokenSource _stopHandlers = null!;
-    private Task _handling = null!;
+    private BusinessNode _node = null!;
 
     protected SceneWorld()
     {
-        _store = NodeStore.Open(Folder, DeviceStore.Extension, CpoStore.Extension);
+        _store = BusinessNode.OpenStore(Folder);
         Ledger = new LocalLedger(Cpo, Rules.Default with { DecisionMaxMs = 600_000 }, Time, Emsp);
         Desk = Ledger.Desk with
         {
             Archive = new ArchiveReader(_store.History),
             Submit = RestoreAndSubmitAsync,
         };
-        Cards = new CardService(
-            Cpo, Folder, Calls, () => new([Cpo, Emsp], true), Time, NullLogger.Instance);
     }
 
     protected static CompanyId Cpo { get; } = CompanyId.Parse("br-aaa");
@@ -69,11 +63,11 @@ internal abstract class SceneWorld : IAsyncDisposable
     /// <summary>Returns the result of a transaction in place of the ledger, or null.</summary>
     protected Func<Body, Submission?> Fail { get; set; } = _ => null;
 
-    protected CardService Cards { get; }
+    protected BusinessServices Services => _node.Services;
 
-    protected CpoService Service { get; private set; } = null!;
+    protected CpoService Service => Services.Cpo;
 
-    protected DeviceHandlers Handlers { get; private set; } = null!;
+    protected DeviceHandlers Handlers => _node.Handlers;
 
     protected string Code { get; } = OcppCharger.NewCode();
 
@@ -196,8 +190,7 @@ internal abstract class SceneWorld : IAsyncDisposable
     /// <summary>Keeps the node down until the leg's fee is booked and archived.</summary>
     public async Task MissWindowAndArchivingAsync()
     {
-        await _stopHandlers.CancelAsync();
-        await _handling.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _node.StopAsync();
         BatchContent batch = await ArchiveAsync();
         await RestartWithoutBatchAsync();
         Receive(batch);
@@ -219,10 +212,7 @@ internal abstract class SceneWorld : IAsyncDisposable
     /// </summary>
     public async Task<List<string?>> RestartWithoutBatchAsync()
     {
-        await _stopHandlers.CancelAsync();
-        await _handling.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await Handlers.DisposeAsync();
-        _stopHandlers.Dispose();
+        await _node.DisposeAsync();
         await StartHandlersAsync();
 
         // A handler that waits keeps asking for the batch, and one that does not asks a few times.
@@ -249,12 +239,11 @@ internal abstract class SceneWorld : IAsyncDisposable
     {
         await _stop.CancelAsync();
         await Task.WhenAll(_running).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _node.StopAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await CloseAsync();
-        await Handlers.DisposeAsync();
-        await Cards.DisposeAsync();
+        await _node.DisposeAsync();
         _store.Dispose();
         Ledger.Dispose();
-        _stopHandlers.Dispose();
         _stop.Dispose();
         Directory.Delete(Folder, recursive: true);
         Assert.DoesNotContain(_running, each => each.IsFaulted);
@@ -296,23 +285,14 @@ internal abstract class SceneWorld : IAsyncDisposable
         Submit(Cpo, new PutOcpiTariff(Ledger.State.Evses[EvseOf(1)].Published.Tariff, tariff));
     }
 
-    private async Task StartHandlersAsync()
+    private Task StartHandlersAsync()
     {
-        Service = new CpoService(
-            _store, Desk, Calls, Cards.Cards, SessionClock, NullLogger.Instance);
-        Handlers = await DeviceHandlers.StartAsync(
-            new DeviceHandlersOptions
-            {
-                Ledger = Desk,
-                Store = _store,
-                DataDirectory = Folder,
-                Listen = new IPEndPoint(IPAddress.Loopback, 0),
-                Wall = _nodeClock,
-                Cpo = Service,
-            },
-            Stop);
-        _stopHandlers = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
-        _running.Add(_handling = Handlers.RunAsync(_stopHandlers.Token));
+        _node = new BusinessNode(_store, Desk, Ledger.Sign, SessionClock)
+        {
+            Calls = Calls,
+            Devices = wired => wired with { Wall = _nodeClock },
+        };
+        return _node.StartAsync();
     }
 
     private Task<Submission> RestoreAndSubmitAsync(Body body, CancellationToken ct)

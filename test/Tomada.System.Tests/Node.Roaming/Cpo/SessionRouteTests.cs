@@ -15,7 +15,7 @@ namespace Tomada.Node.Roaming.Tests.Cpo;
 public sealed class SessionRouteTests : IAsyncLifetime
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
-    private readonly CpoWorld _world = new();
+    private readonly CpoWorld _world = new(hasSockets: true);
     private ControlListener _listener = null!;
     private ControlClient _control = null!;
     private ReportRequest _held = null!;

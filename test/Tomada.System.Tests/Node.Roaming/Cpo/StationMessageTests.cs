@@ -1,13 +1,11 @@
 using System.Text;
 using System.Text.Json;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using MQTTnet;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Devices;
-using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Keys;
 using Tomada.Node.Roaming.Cards;
@@ -23,7 +21,6 @@ public sealed class StationMessageTests : IAsyncLifetime
     private static readonly EvseId s_other = EvseId.Parse("br-aaa/dc-2");
 
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
-    private readonly CancellationTokenSource _stop = new();
     private readonly Ed25519Key _key = new(Digest.Of([8]).ToArray());
     private readonly LocalLedger _ledger = new(CpoWorld.Owner, Rules.Default, other: CpoWorld.Home);
 
@@ -34,27 +31,23 @@ public sealed class StationMessageTests : IAsyncLifetime
     private NodeStore _store = null!;
     private FakeEmsp _emsp = null!;
     private CpoService _cpo = null!;
-    private DeviceHandlers _handlers = null!;
-    private Task _running = null!;
+    private BusinessNode _node = null!;
     private long _sequence;
 
     public async ValueTask InitializeAsync()
     {
-        _store = NodeStore.Open(_folder, DeviceStore.Extension, CpoStore.Extension);
+        _store = BusinessNode.OpenStore(_folder);
         _ledger.Offer(CpoWorld.Evse, _key.Public, _ledger.Now().Plus(TimeSpan.FromDays(1)));
         _emsp = new FakeEmsp(_ledger);
         _emsp.Cards[CpoWorld.Card] = new(CpoWorld.Home, "alias", true, Whitelist.Never, true);
-        _cpo = new(_store, _ledger.Desk, _emsp, _emsp, _still, NullLogger.Instance);
-        _handlers = await DeviceHandlers.StartAsync(
-            new DeviceHandlersOptions
-            {
-                Ledger = _ledger.Desk,
-                Store = _store,
-                DataDirectory = _folder,
-                Cpo = _cpo,
-            },
-            _stop.Token);
-        _running = _handlers.RunAsync(_stop.Token);
+        _node = new BusinessNode(_store, _ledger.Desk, _ledger.Sign, _still)
+        {
+            Calls = _emsp,
+            Adjust = wired => wired with { AdjustCpo = cpo => cpo with { Cards = _emsp } },
+            Devices = wired => wired with { Wall = _ledger.Desk.Wall },
+        };
+        await _node.StartAsync();
+        _cpo = _node.Services.Cpo;
         await ConnectAsync("a");
         await BootAsync(adHoc: true);
     }
@@ -62,10 +55,8 @@ public sealed class StationMessageTests : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         _client.Dispose();
-        await _stop.CancelAsync();
-        await _running;
-        await _handlers.DisposeAsync();
-        Array.ForEach<IDisposable>([_store, _ledger, _key, _stop], each => each.Dispose());
+        await _node.DisposeAsync();
+        Array.ForEach<IDisposable>([_store, _ledger, _key], each => each.Dispose());
         Directory.Delete(_folder, recursive: true);
     }
 
@@ -96,7 +87,8 @@ public sealed class StationMessageTests : IAsyncLifetime
                 File.Open(Path.Combine(_folder, name), FileMode.Open, FileAccess.Read,
                     FileShare.ReadWrite),
                 Encoding.Latin1);
-            Assert.DoesNotContain(CpoWorld.Card, await file.ReadToEndAsync(_stop.Token));
+            Assert.DoesNotContain(
+                CpoWorld.Card, await file.ReadToEndAsync(TestContext.Current.CancellationToken));
         }
     }
 
@@ -269,8 +261,8 @@ public sealed class StationMessageTests : IAsyncLifetime
         _client?.Dispose();
         (_station, _client) = (new(CpoWorld.Owner, DeviceKind.Station, name), new());
         await _client.ConnectAsync(new MqttClientOptionsBuilder()
-            .WithEndPoint(_handlers.Embedded.EndPoint).WithClientId(_station.User)
-            .WithCredentials(_station.User, _handlers.Registry.Enroll(_station.Kind, name))
+            .WithEndPoint(_node.Handlers.Embedded.EndPoint).WithClientId(_station.User)
+            .WithCredentials(_station.User, _node.Handlers.Registry.Enroll(_station.Kind, name))
             .Build());
         await _client.SubscribeAsync(_station.DownPrefix + "#");
     }

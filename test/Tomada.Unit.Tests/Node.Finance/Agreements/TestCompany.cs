@@ -38,10 +38,10 @@ internal sealed class TestCompany : IAsyncDisposable
             lastNumber: 0);
         HistoryReader histories = new(ledger, _chain.Store);
         LocalCalls calls = new(self, Clock, NullLogger.Instance, Stop);
-        Store = new(_database, ledger, SignAsSelf);
+        Store = new(_database, HandlerLedger.Of(ledger), SignAsSelf);
         Accounts = new(Store, ledger);
         Bank = new(ledger, histories, _database, Accounts);
-        _issuer = new(Store, new AgreementExchange(Store, ledger, calls), _database);
+        _issuer = new(Store, new(Store, HandlerLedger.Of(ledger), calls), _database);
         _duties = new(Store, Accounts, new(Store, ledger, histories, null!, _database), ledger);
         _payerDuties = new(Bank, Accounts, ledger);
     }

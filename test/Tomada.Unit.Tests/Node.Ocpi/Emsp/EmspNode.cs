@@ -33,11 +33,9 @@ internal sealed class EmspNode : IAsyncDisposable
     public const string Uid = "BRBBB-dc-1";
 
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
-    private readonly CancellationTokenSource _stop = new();
     private readonly NodeStore _store;
-    private readonly HistoryIndex _history;
     private readonly Calls _calls;
-    private readonly Task _running;
+    private readonly BusinessNode _node;
     private int _ids;
 
     private EmspNode(int cardsMax)
@@ -48,17 +46,13 @@ internal sealed class EmspNode : IAsyncDisposable
             Outcome.Applied,
             Ledger.Submit(Operator, new PutOcpiTariff(new(Operator, "day"), Tariff)).Outcome);
         _calls = new Calls(this);
-        _store = NodeStore.Open(_folder, SignedValueStore.Extension);
-        _history = HistoryIndex.Open(Directory.CreateDirectory($"{_folder}/past").FullName);
-        Signed =
-            new SignedValueService(new(_store), Ledger.Desk, _calls, Wall, NullLogger.Instance);
-        Cards = new CardService(
-            Home, _folder, _calls, () => new([Home, Operator], true), Wall, NullLogger.Instance,
-            cardsMax);
-        Service = new EmspService(
-            _folder, Ledger.Desk, _calls, Cards.Cards, Ledger.Sign, _ => null, new SessionsConfig(),
-            () => false, Wall, NullLogger.Instance);
-        _running = Service.RunAsync(_stop.Token);
+        _store = BusinessNode.OpenStore(_folder);
+        _node = new BusinessNode(_store, Ledger.Desk, Ledger.Sign, Wall)
+        {
+            Calls = _calls,
+            RunsOnlyEmsp = true,
+            Adjust = wired => wired with { CardsMax = cardsMax },
+        }.Start();
         Open();
     }
 
@@ -85,11 +79,11 @@ internal sealed class EmspNode : IAsyncDisposable
 
     public LocalLedger Ledger { get; }
 
-    public CardService Cards { get; }
+    public CardService Cards => _node.Services.Cards;
 
-    public EmspService Service { get; }
+    public EmspService Service => _node.Services.Emsp;
 
-    public SignedValueService Signed { get; }
+    public SignedValueService Signed => _node.Services.SignedValues;
 
     public OcpiContext Context { get; private set; } = null!;
 
@@ -109,7 +103,7 @@ internal sealed class EmspNode : IAsyncDisposable
     /// <summary>The CPO's reply to a command; null if it is unreachable.</summary>
     public OrderResult? Order { get; set; } = new(ReplyCode.Ok, null, null, null);
 
-    public HistoryView ReadHistory() => new(Ledger.State, _history);
+    public HistoryView ReadHistory() => _node.Services.ReadHistory();
 
     public static async Task<EmspNode> StartAsync(int cardsMax = CardLimits.CardsMax)
     {
@@ -234,8 +228,8 @@ internal sealed class EmspNode : IAsyncDisposable
     /// <summary>Writes all blocks to the history.</summary>
     public void WriteHistory()
     {
-        Ledger.Blocks.ToList().ForEach(block => _history.Offer(block, isPatient: true));
-        _history.WaitUntilWritten();
+        Ledger.Blocks.ToList().ForEach(block => _store.History.Offer(block, isPatient: true));
+        _store.History.WaitUntilWritten();
     }
 
     public long SizeOfCards() =>
@@ -243,16 +237,12 @@ internal sealed class EmspNode : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _stop.CancelAsync();
-        await _running;
+        await _node.StopAsync();
         Module.Dispose();
         Context.Dispose();
-        await Service.DisposeAsync();
-        await Cards.DisposeAsync();
-        _history.Dispose();
+        await _node.DisposeAsync();
         _store.Dispose();
         Ledger.Dispose();
-        _stop.Dispose();
         Directory.Delete(_folder, recursive: true);
     }
 
@@ -273,8 +263,7 @@ internal sealed class EmspNode : IAsyncDisposable
         Context = TestContexts.Create(
             OcpiDatabase.Open(_folder, OcpiModules.Tables), Ledger.Desk, new Backend(this),
             new FailingLogger());
-        Module = new EmspModule(
-            Context, new FeedDirectory(Context), Cards, Service, Signed, ReadHistory, _ => null);
+        Module = _node.Services.CreateEmspModule(Context, new FeedDirectory(Context));
     }
 
     private sealed class FailingLogger : ILogger

@@ -404,7 +404,7 @@ public sealed class CardListTests : IAsyncDisposable
             cpo.Cards.Find(Ana) is not null && arrived.TrySetResult();
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(Stop);
         using Supervisor tasks = new(new FakeTimeProvider(), NullLogger.Instance, stop.Token);
-        A.AddWorkers(tasks);
+        tasks.Add(A.CreateWorker(tasks, (_, _) => Task.CompletedTask));
         Task<bool> running = tasks.RunAsync(stop.Token);
         A.Add(new(Ana));
         await arrived.Task.WaitAsync(Stop);
@@ -420,11 +420,11 @@ public sealed class CardListTests : IAsyncDisposable
             new(TaskCreationOptions.RunContinuationsAsynchronously);
         CardService cpo = B;
         A.Add(new(Ana));
-        A.OnOfflineList =
-            (_, _) => Task.FromResult(wasKnown.TrySetResult(cpo.Cards.Find(Ana) is not null));
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(Stop);
         using Supervisor tasks = new(new FakeTimeProvider(), NullLogger.Instance, stop.Token);
-        A.AddWorkers(tasks);
+        tasks.Add(A.CreateWorker(
+            tasks,
+            (_, _) => Task.FromResult(wasKnown.TrySetResult(cpo.Cards.Find(Ana) is not null))));
         Task<bool> running = tasks.RunAsync(stop.Token);
 
         Assert.False(await wasKnown.Task.WaitAsync(Stop));
