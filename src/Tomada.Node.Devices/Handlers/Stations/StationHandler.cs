@@ -255,6 +255,10 @@ internal sealed class StationHandler(
     {
         LedgerState state = ledger.State();
 
+        // The state can be ahead of the blocks, and so show a hold before the effect that freed
+        // its window.
+        _trips.UnionWith([.. _trips.SelectMany(each => ListInTheWay(state, each))]);
+
         // What is given back first: a station takes no other car for a time that it keeps for one.
         foreach (TripId id in _trips.OrderBy(each => !GivesBack(state, each)))
         {
@@ -295,6 +299,14 @@ internal sealed class StationHandler(
             is LegState.Released or LegState.Canceled or LegState.Replaced or LegState.Broken);
 
     private static bool IsOpen(Trip trip) => trip.State is TripState.Held or TripState.Confirmed;
+
+    /// <summary>Lists the trips for which stations still keep the windows of a held trip.</summary>
+    private IEnumerable<TripId> ListInTheWay(LedgerState state, TripId id) =>
+        from leg in state.Trips.GetValueOrDefault(id)?.Legs ?? []
+        where leg.State == LegState.Held && leg.Owner == ledger.Self
+        from other in _legs.At(leg.Request.Evse)
+        where other.Work.Reserved?.Window.Overlaps(leg.Request.Window) == true
+        select other.Id.Trip;
 
     private bool IsAhead(Leg leg) => leg.Request.Window.Until > ledger.Now();
 

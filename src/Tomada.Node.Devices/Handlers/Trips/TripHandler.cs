@@ -170,7 +170,7 @@ internal sealed class TripHandler(
                 store.SetTrip(asked.User, asked.Id, trip);
                 _waiting[trip] = asked;
                 Look(ledger.State());
-                if (ledger.State().Trips.TryGetValue(trip, out Trip? held))
+                if (ledger.State().Trips.TryGetValue(trip, out Trip? held) && !IsReasonAhead(held))
                 {
                     Settle(held);
                 }
@@ -219,7 +219,8 @@ internal sealed class TripHandler(
         }
 
         if (effect is not TripHeld && TripFold.TripOf(effect) is { } id
-            && ledger.State().Trips.TryGetValue(id, out Trip? trip) && trip.Home == ledger.Self)
+            && ledger.State().Trips.TryGetValue(id, out Trip? trip) && trip.Home == ledger.Self
+            && !IsReasonAhead(trip))
         {
             Settle(trip);
             Tell(trip);
@@ -285,6 +286,12 @@ internal sealed class TripHandler(
     private static Reply Ended(WaitingRequest asked, ReservationBody end) => Reply.Refused(
         asked.Id, ReplyCode.Expired, $"the trip of this request, {end.Trip}, has already ended",
         new ReserveReply(end.Trip, end.State));
+
+    /// <summary>Returns whether a trip is rejected in a block that the handlers have yet to read.
+    /// Only that block has the reason, and it settles the trip.</summary>
+    private bool IsReasonAhead(Trip trip) => trip.State == TripState.Refused
+        && !_refusals.ContainsKey(trip.Id)
+        && own.State.Trips.GetValueOrDefault(trip.Id)?.State != TripState.Refused;
 
     /// <summary>Gives the final reply once the trip is decided.</summary>
     private void Settle(Trip trip)
