@@ -65,13 +65,11 @@ public sealed class BillingSimulationTests
     }
 
     [Theory]
-    [Trait("seeds", "any")]
     [MemberData(nameof(Parts))]
     public Task Every_session_is_billed_at_its_true_price_or_held(int part) =>
         PlayAsync(part, StoryGenerator.Create);
 
     [Theory]
-    [Trait("seeds", "any")]
     [MemberData(nameof(Parts))]
     public Task An_outside_payer_owes_the_true_price_unless_the_session_is_held(int part) =>
         PlayAsync(part, OutsideStories.Create);
@@ -86,7 +84,6 @@ public sealed class BillingSimulationTests
     }
 
     [Theory]
-    [Trait("seeds", "any")]
     [MemberData(nameof(Parts))]
     public async Task Ordinary_sessions_are_billed_without_staff(int part)
     {
@@ -99,7 +96,6 @@ public sealed class BillingSimulationTests
     }
 
     [Theory]
-    [Trait("seeds", "any")]
     [MemberData(nameof(Parts))]
     public async Task A_valid_card_gets_power_and_keeps_it(int part)
     {

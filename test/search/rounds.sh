@@ -11,10 +11,9 @@ round_of_histories() {
   TOMADA_DRIVER_SEED=$seed run_tests Unit "$report-$seed" -method '*.Histories_from_a_seed*'
 }
 
-# Charging sessions with faults, in the billing simulation.
+# The billing simulation with new stories, and its rule tests with other delays.
 round_of_stories() {
-  TOMADA_BILLING_SEED=$seed TOMADA_BILLING_STORIES=12 run_tests Billing "$report-$seed" \
-    -trait seeds=any
+  TOMADA_BILLING_SEED=$seed TOMADA_BILLING_STORIES=12 run_tests Billing "$report-$seed"
 }
 
 # Simulated networks with crashes, partitions and Byzantine members.
