@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Tomada.Common;
 
 namespace Tomada.Ocpp;
@@ -82,15 +84,17 @@ internal sealed class ChargerGreeting(
     {
         ChargerSetup setup = new(parts, line, CallAsync);
         TimeSpan pause = parts.Patience.RetryFirst;
+
+        // This spreads the requests of stations that connected at the same time. It derives from
+        // the ID, so that a simulation can replay it.
+        byte hash = SHA256.HashData(Encoding.UTF8.GetBytes(parts.Config.Id))[0];
+        double spread = 1 + (hash / 256.0);
         await RequestStatusAsync(_ => true).ConfigureAwait(false);
         ready();
         while (true)
         {
             await setup.ContinueAsync(manager).ConfigureAwait(false);
-
-            // The random part spreads the requests of stations that connected at the same time.
-            await WaitAsync(nextBoot, pause * (1 + Random.Shared.NextDouble()))
-                .ConfigureAwait(false);
+            await WaitAsync(nextBoot, pause * spread).ConfigureAwait(false);
             if (line.IsGone || nextBoot.IsCompleted)
             {
                 return;
