@@ -1,4 +1,6 @@
 using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
 
 namespace Tomada.Billing.Tests.Trips;
 
@@ -17,6 +19,24 @@ public sealed class LateBlockTests
         Task<Reply> waiting = world.WaitAsync(world.Slot(40), new WaitBody());
         await world.Time.SettleAsync();
         Assert.True((await world.Car.CancelAsync(first.Trip!.Value, null, Stop)).Ok);
+
+        await world.Time.Traffic.ReleaseAsync("block");
+
+        Reply reply = await waiting;
+        Assert.True(reply.Ok, reply.Why);
+    }
+
+    [Fact]
+    public async Task A_moved_window_is_released_before_it_is_held_for_another_trip()
+    {
+        await using TripWorld world = await TripWorld.StartAsync();
+        LegId leg = (await world.ConfirmedAsync(slot: 40)).Legs!.Value[0].Leg;
+        EvseId spare = world.AddSpare();
+        await world.Time.SettleAsync();
+        world.Time.Traffic.Hold("block");
+        Task<Reply> waiting = world.WaitAsync(world.Slot(40), new WaitBody());
+        await world.Time.SettleAsync();
+        Assert.Equal(Outcome.Applied, world.Ledger.Submit(new MoveLeg(leg, spare)).Outcome);
 
         await world.Time.Traffic.ReleaseAsync("block");
 

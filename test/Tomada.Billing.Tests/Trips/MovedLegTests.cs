@@ -5,7 +5,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Billing.Tests.Trips;
 
-/// <summary>A reservation that its CPO moves to another EVSE, over real MQTT.</summary>
+/// <summary>A reservation that its CPO moves to another EVSE.</summary>
 public class MovedLegTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -16,11 +16,7 @@ public class MovedLegTests
         await using TripWorld world = await TripWorld.StartAsync();
         LegId leg = (await world.ConfirmedAsync(slot: 40)).Legs!.Value[0].Leg;
         await world.StationEventAsync<StationEvent.Reserved>();
-        Evse first = world.Ledger.State.Evses[TripWorld.Evse];
-        EvseId spare = EvseId.Parse("br-aaa/dc-2");
-        world.Ledger.Submit(first.Published with { Evse = spare, StationKey = null });
-        world.Ledger.Submit(
-            new SetEvseAvailability(spare, Availability.Available, first.AvailableUntil));
+        EvseId spare = world.AddSpare();
 
         Assert.Equal(Outcome.Applied, world.Ledger.Submit(new MoveLeg(leg, spare)).Outcome);
 
@@ -51,11 +47,7 @@ public class MovedLegTests
         await using TripWorld world = await TripWorld.StartAsync();
         LegId leg = (await world.ConfirmedAsync(slot: 40, TripWorld.Ample)).Legs!.Value[0].Leg;
         await world.StationEventAsync<StationEvent.Reserved>();
-        Evse first = world.Ledger.State.Evses[TripWorld.Evse];
-        EvseId spare = EvseId.Parse("br-aaa/dc-2");
-        world.Ledger.Submit(first.Published with { Evse = spare, StationKey = null });
-        world.Ledger.Submit(
-            new SetEvseAvailability(spare, Availability.Available, first.AvailableUntil));
+        EvseId spare = world.AddSpare();
         await MoveAsync(spare);
         Task charging = world.Car.StepAsync(world.Car.Trip!, Stop);
 
@@ -78,6 +70,7 @@ public class MovedLegTests
         }
 
         await charging.WaitAsync(Stop);
+        Assert.Equal(TripWorld.Evse, world.LastPluggedAt);
 
         async Task MoveAsync(EvseId evse)
         {

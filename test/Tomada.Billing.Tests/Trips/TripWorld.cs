@@ -65,6 +65,8 @@ internal sealed class TripWorld : IAsyncDisposable
 
     public CarClient Car { get; private set; } = null!;
 
+    public EvseId? LastPluggedAt { get; private set; }
+
     /// <summary>Hears each event of the station or the car before its device goes on.</summary>
     public Action<object> Hear { get; set; } = _ => { };
 
@@ -245,6 +247,16 @@ internal sealed class TripWorld : IAsyncDisposable
         }
     }
 
+    /// <summary>Publishes a second EVSE at the same location, without a station.</summary>
+    public EvseId AddSpare()
+    {
+        Evse first = Ledger.State.Evses[Evse];
+        EvseId spare = EvseId.Parse("br-aaa/dc-2");
+        Ledger.Submit(first.Published with { Evse = spare, StationKey = null });
+        Ledger.Submit(new SetEvseAvailability(spare, Availability.Available, first.AvailableUntil));
+        return spare;
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
@@ -305,7 +317,11 @@ internal sealed class TripWorld : IAsyncDisposable
     };
 
     /// <summary>Any EVSE's cable leads to the only station.</summary>
-    private MemoryCable Connect(EvseId evse) => MemoryCable.PlugInto(_plugs, Time.Traffic);
+    private MemoryCable Connect(EvseId evse)
+    {
+        LastPluggedAt = evse;
+        return MemoryCable.PlugInto(_plugs, Time.Traffic);
+    }
 
     private void Publish(PublicKey stationKey) => Ledger.Offer(
         Evse, stationKey, Ledger.Now().Plus(TimeSpan.FromDays(10)));

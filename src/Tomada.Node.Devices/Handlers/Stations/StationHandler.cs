@@ -295,7 +295,8 @@ internal sealed class StationHandler(
     }
 
     private static bool GivesBack(LedgerState state, TripId id) =>
-        state.Trips.TryGetValue(id, out Trip? trip) && trip.Legs.Any(leg => leg.State
+        state.Trips.TryGetValue(id, out Trip? trip)
+        && trip.Legs.Any(leg => leg.Moves > 0 || leg.State
             is LegState.Released or LegState.Canceled or LegState.Replaced or LegState.Broken);
 
     private static bool IsOpen(Trip trip) => trip.State is TripState.Held or TripState.Confirmed;
@@ -335,7 +336,9 @@ internal sealed class StationHandler(
         if (work.Evse != leg.Request.Evse)
         {
             // The leg was moved. The new station must not wait for the old one, which may be down.
+            // The release leaves now, because the next trip may hold the freed window.
             _moved.Add(id, work.Evse);
+            _moved.Send(_stations, state, ledger.Now());
             _legs.Remove(id);
             work = _legs.GetOrAdd(id, leg.Request.Evse, WallMs);
         }
