@@ -144,7 +144,7 @@ internal sealed class BusinessServices : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        // A failed start has opened only some of them.
+        // A failed start has opened only some of them. The node's container disposes them too.
         await (Emsp?.DisposeAsync() ?? ValueTask.CompletedTask);
         await (Cards?.DisposeAsync() ?? ValueTask.CompletedTask);
     }

@@ -41,7 +41,7 @@ public sealed class DeliveryTests : IAsyncDisposable
         await _rig.StartAsync(BridgeRig.Registered);
         await MarkAsync("a", "b", "a");
         await _rig.StartAsync();
-        _time.Clock.Advance(TimeSpan.FromHours(1));
+        await _time.PassAsync(3_600);
         Assert.Equal(2, _rig.Context.Outbox.Count(BridgeRig.Name));
 
         _backend.IsDown = false;

@@ -31,6 +31,7 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
         await _world.UntilAsync(report, each => each is { AwaitsCdr: true, IsEndSent: true });
         _world.Pass(ChargingLimits.BackendCdrWait - TimeSpan.FromHours(1));
         await _world.RestartAsync();
+        await _world.SettleAsync();
         Assert.Empty(_world.Reports);
 
         _world.Pass(TimeSpan.FromHours(2));

@@ -1,10 +1,15 @@
 using System.Text.RegularExpressions;
+using Tomada.Node.Hosting;
 
 namespace Tomada.Tidy.Tests;
 
 /// <summary>Keeps tests and simulations on the wiring that production uses.</summary>
 public class WiringTests
 {
+    [Fact]
+    public void A_node_has_every_table_of_the_simulation() =>
+        Assert.Empty(BusinessServices.Tables.Except(NodeHost.Extensions));
+
     [Theory]
     [InlineData("EmspService|CpoService|DeviceHandlersOptions|ChargingModule|EmspModule")]
     // The listed files call one service directly, and connect it to no other.
