@@ -56,8 +56,10 @@ public class MovedLegTests
         if (isRejected)
         {
             // The spare's cable leads to the first EVSE, which has released the leg.
+            world.Miswired = spare;
             await world.PassUntilAsync(world.Slot(40).From);
             await world.StationEventAsync<StationEvent.PlugRefused>();
+            world.Miswired = null;
         }
 
         world.HurryOnceCharging();
@@ -70,7 +72,6 @@ public class MovedLegTests
         }
 
         await charging.WaitAsync(Stop);
-        Assert.Equal(TripWorld.Evse, world.LastPluggedAt);
 
         async Task MoveAsync(EvseId evse)
         {

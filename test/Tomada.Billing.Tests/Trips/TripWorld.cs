@@ -65,7 +65,8 @@ internal sealed class TripWorld : IAsyncDisposable
 
     public CarClient Car { get; private set; } = null!;
 
-    public EvseId? LastPluggedAt { get; private set; }
+    /// <summary>Another EVSE whose cable leads to the only station.</summary>
+    public EvseId? Miswired { get; set; }
 
     /// <summary>Hears each event of the station or the car before its device goes on.</summary>
     public Action<object> Hear { get; set; } = _ => { };
@@ -316,12 +317,9 @@ internal sealed class TripWorld : IAsyncDisposable
             new MemoryBroker(Time.Traffic, new(s_company, kind, "one"), () => _broker),
     };
 
-    /// <summary>Any EVSE's cable leads to the only station.</summary>
-    private MemoryCable Connect(EvseId evse)
-    {
-        LastPluggedAt = evse;
-        return MemoryCable.PlugInto(_plugs, Time.Traffic);
-    }
+    private MemoryCable Connect(EvseId evse) => evse == Evse || evse == Miswired
+        ? MemoryCable.PlugInto(_plugs, Time.Traffic)
+        : throw new DriveFailedException($"{evse} has no cable.");
 
     private void Publish(PublicKey stationKey) => Ledger.Offer(
         Evse, stationKey, Ledger.Now().Plus(TimeSpan.FromDays(10)));
