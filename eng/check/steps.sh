@@ -1,8 +1,8 @@
 # The steps of ./check and ./check --full besides the C# tests. The step "web" is step_web.
 
 default_steps=("${unit_projects[@]}" web demo)
-full_steps=(browser sweeps analyzers lint types format)
-computing_steps=("${unit_projects[@]}" web sweeps analyzers lint types format)
+full_steps=(browser sweeps analyzers lint types format dotnet-test)
+computing_steps=("${unit_projects[@]}" web sweeps analyzers lint types format dotnet-test)
 
 # The precompiled copy of the program.
 program=$root/artifacts/bin/Tomada.System.Tests/release/tomada.dll
@@ -23,7 +23,7 @@ prepare() {
       Unit | demo | histories | exploration | processor-time) built+=(Unit) ;;
       Billing | stories) built+=(Billing) ;;
       Fuzz | fuzzing) built+=(Fuzz) ;;
-      sweeps) built+=("${unit_projects[@]}") ;;
+      sweeps | dotnet-test) built+=("${unit_projects[@]}") ;;
       *) mapfile -t -O ${#built[@]} built < <(projects_of "$name") ;;
     esac
     if is_among System "${built[@]}" && has_folder System "$name/npm"; then

@@ -60,7 +60,11 @@ test_project() { # one of $unit_projects
 }
 
 test_suite() { # suite
-  local project ended=0 threads=2 options=(-namespace "Tomada.$1.Tests*")
+  local project ended=0 threads=2 options=()
+  # xUnit would add a second namespace to the first, and cannot combine one with a query.
+  if ! is_among -namespace "${xunit_options[@]}" && ! is_among -filter "${xunit_options[@]}"; then
+    options+=(-namespace "Tomada.$1.Tests*")
+  fi
   # Several suites run at once, so each may not start a thread for every core.
   [ "$1" != Network ] || threads=1
   is_among -maxThreads "${xunit_options[@]}" || options+=(-maxThreads "$threads")
@@ -75,9 +79,16 @@ test_suite() { # suite
 step_sweeps() {
   local project ended=0
   for project in "${unit_projects[@]}"; do
-    run_tests "$project" "$report-$project" -preEnumerateTheories -explicit only || ended=1
+    run_tests "$project" "$report-$project" -preEnumerateTheories -explicit only \
+      "${xunit_options[@]}" || ended=1
   done
   return "$ended"
+}
+
+# The other steps name a project, so only this one shows that the solution's command finds the tests.
+step_dotnet_test() {
+  limited dotnet test --no-build --no-progress --filter-method '*.A_connection_fails_a_unit_test' \
+    && grep -q 'succeeded: 1$' "$log"
 }
 
 # With --coverage, records the code that a command and its child processes run.
