@@ -30,7 +30,8 @@ search() { # one of $searches
 # Runs the explicit system tests: backups, fencing, damaged stores, lost keys and upgrades.
 step_recovery() {
   local -x TOMADA_LONG='' "${short_run_settings[@]}"
-  local ended=0 options=(-preEnumerateTheories -explicit only) loaded='Tomada.Network.Tests*'
+  local ended=0 options=(-preEnumerateTheories -explicit only "${xunit_options[@]}")
+  local loaded='Tomada.Network.Tests*'
   run_tests System "$report-nodes" "${options[@]}" -namespace- "$loaded" -maxThreads "$slots" || ended=1
   run_tests System "$report-load" "${options[@]}" -namespace "$loaded" -maxThreads 1 || ended=1
   return "$ended"

@@ -77,7 +77,7 @@ internal sealed class VirtualTime
         {
             for (TimeSpan passed = default; !isOver(); passed += s_flowStep)
             {
-                Assert.True(passed < s_flowMax, "The test has waited too long in virtual time.");
+                Assert.True(passed < s_flowMax, "An event did not come in ten virtual minutes.");
                 await SettleAsync();
                 Clock.Advance(s_flowStep);
             }

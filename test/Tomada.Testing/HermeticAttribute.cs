@@ -29,19 +29,28 @@ public sealed class HermeticAttribute : BeforeAfterTestAttribute
         }
     }
 
-    private static void Record(ITest test, string what) => s_firstUses.TryAdd(
-        test,
-        $"This test uses {what}. Use a fake clock and links in memory, or move the test to "
-        + $"Tomada.System.Tests.\n{new StackTrace(skipFrames: 1, fNeedFileInfo: true)}");
+    private static void Record(ITest test, string what, string instead)
+    {
+        StackTrace callers = new(new StackTrace(fNeedFileInfo: true).GetFrames()
+            .Where(frame => IsOurs(TypeOf(frame)) && !IsGuard(TypeOf(frame))));
+        s_firstUses.TryAdd(
+            test,
+            $"This test uses {what}. Use {instead}, or move it to Tomada.System.Tests.\n{callers}");
+    }
+
+    private static Type? TypeOf(StackFrame frame) => frame.GetMethod()?.DeclaringType;
+
+    private static bool IsGuard(Type? type) =>
+        type == typeof(HermeticAttribute) || type == typeof(Listener);
+
+    private static bool IsOurs(Type? type) =>
+        type?.Namespace?.StartsWith("Tomada", StringComparison.Ordinal) == true;
 
     /// <summary>
     /// Libraries have timers that decide nothing in a test, such as SQLite's for idle connections.
     /// </summary>
-    private static bool IsCalledByOurCode() => new StackTrace().GetFrames()
-        .Select(frame => frame.GetMethod()?.DeclaringType)
-        .Where(type => type != typeof(HermeticAttribute) && type != typeof(Listener))
-        .FirstOrDefault(type => type?.Assembly != typeof(Timer).Assembly)
-        ?.Namespace?.StartsWith("Tomada", StringComparison.Ordinal) == true;
+    private static bool IsCalledByOurCode() => IsOurs(new StackTrace().GetFrames().Select(TypeOf)
+        .FirstOrDefault(type => !IsGuard(type) && type?.Assembly != typeof(Timer).Assembly));
 
     /// <summary>The runtime raises these events on the thread that causes them.</summary>
     private sealed class Listener : EventListener
@@ -71,13 +80,13 @@ public sealed class HermeticAttribute : BeforeAfterTestAttribute
 
             if (eventData.EventName is "ConnectStart" or "AcceptStart")
             {
-                Record(test, "a socket");
+                Record(test, "a socket", "a link in memory");
             }
 
             if (eventData is { EventName: "ThreadTransferSend", Payload: [_, TimerTransfer, ..] }
                 && IsCalledByOurCode())
             {
-                Record(test, "a real timer");
+                Record(test, "a real timer", "a FakeTimeProvider");
             }
         }
     }

@@ -28,8 +28,8 @@ round_of_exploration() {
 round_of_fuzzing() {
   local part ended=0 parts=()
   for part in 1 2; do
-    TOMADA_FUZZ_SEED=$seed TOMADA_FUZZ_PART="$part/2" run_tests Fuzz "$report-$seed-$part" \
-      -explicit only &
+    TOMADA_FUZZ_SEED=${TOMADA_FUZZ_SEED:-$seed} TOMADA_FUZZ_PART="$part/2" \
+      run_tests Fuzz "$report-$seed-$part" -explicit only &
     parts+=($!)
   done
   for part in "${parts[@]}"; do wait "$part" || ended=1; done
