@@ -44,6 +44,7 @@ public enum NoPlanReason
 /// <param name="PricePerKwhMax">A price per kWh that allows a plan.</param>
 /// <param name="Connectors">Further OCPI connector types that allow a plan.</param>
 /// <param name="Companies">Avoided companies whose EVSEs allow a plan.</param>
+/// <param name="SpeedMaxKmh">The highest top speed that allows a plan.</param>
 public sealed record NoPlanBody(
     NoPlanReason Reason,
     string? Field = null,
@@ -58,4 +59,5 @@ public sealed record NoPlanBody(
     Money? PriceMax = null,
     Money? PricePerKwhMax = null,
     ImmutableArray<string>? Connectors = null,
-    ImmutableArray<string>? Companies = null);
+    ImmutableArray<string>? Companies = null,
+    int? SpeedMaxKmh = null);

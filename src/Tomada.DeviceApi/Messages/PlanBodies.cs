@@ -44,6 +44,12 @@ public enum PlanObjective
 /// <param name="PlansMax">Most plans of the reply; 1 to 5, default 3.</param>
 /// <param name="WaitMaxMs">Longest wait for a free EVSE at one stop; up to 24 h, default
 /// 2 h.</param>
+/// <param name="SpeedMaxKmh">The driver's top speed; 20 to 150, default 130.</param>
+/// <param name="BatteryWh">The usable battery, if it differs from the model's; 1,000 to 1,000,000.
+/// </param>
+/// <param name="AllowUnreserved">True to allow stops without a reservation if no fully reservable
+/// plan exists. Such a stop has keeps NONE, and must be left out of request/reserve.</param>
+/// <param name="MixCurrencies">True to allow stops in different currencies in one plan.</param>
 public sealed record PlanRequest(
     string From,
     string To,
@@ -63,7 +69,11 @@ public sealed record PlanRequest(
     int? PayloadKg = null,
     int? TemperatureC = null,
     int? PlansMax = null,
-    long? WaitMaxMs = null) : IDeviceBody<PlanRequest>
+    long? WaitMaxMs = null,
+    int? SpeedMaxKmh = null,
+    int? BatteryWh = null,
+    bool? AllowUnreserved = null,
+    bool? MixCurrencies = null) : IDeviceBody<PlanRequest>
 {
     public static JsonTypeInfo<PlanRequest> Json => DeviceJson.Default.PlanRequest;
 
@@ -83,7 +93,9 @@ public sealed record PlanRequest(
         .Long("payloadKg", x => x.PayloadKg, 0, 5_000)
         .Long("temperatureC", x => x.TemperatureC, -40, 55)
         .Long("plansMax", x => x.PlansMax, 1, DeviceLimits.PlansMax)
-        .Long("waitMaxMs", x => x.WaitMaxMs, 0, 86_400_000);
+        .Long("waitMaxMs", x => x.WaitMaxMs, 0, 86_400_000)
+        .Long("speedMaxKmh", x => x.SpeedMaxKmh, 20, 150)
+        .Long("batteryWh", x => x.BatteryWh, 1_000, 1_000_000);
 }
 
 /// <summary>A place to pass.</summary>
@@ -133,6 +145,8 @@ public sealed record SnappedBody(
 /// <param name="ConfidencePermille">How likely every stop can be had as planned: a rough
 /// figure.</param>
 /// <param name="Vias">When the car is at the places to pass.</param>
+/// <param name="Prices">The total in each currency. Present only if the stops use several, and
+/// price is then the first of them.</param>
 public sealed record PlanBody(
     Timestamp Departure,
     Timestamp Arrival,
@@ -142,7 +156,8 @@ public sealed record PlanBody(
     ImmutableArray<StopBody> Stops,
     int? DrivenWh = null,
     int? ConfidencePermille = null,
-    ImmutableArray<PassedBody>? Vias = null)
+    ImmutableArray<PassedBody>? Vias = null,
+    ImmutableArray<Money>? Prices = null)
 {
     /// <summary>Returns the length of the ways that the map lacks.</summary>
     public long SumEstimatedM() => Drives.SelectMany(drive => drive.Edges)
@@ -213,7 +228,7 @@ public sealed record EdgeBody(
 /// <param name="Connector">Number of the plug to reserve, where plugs of the EVSE differ in price.
 /// </param>
 /// <param name="Keeps">PROMISED if the EVSE cannot lock itself for a reservation, so that the CPO
-/// may have to move it. Absent means LOCKED.</param>
+/// may have to move it. NONE if the stop is not to be reserved. Absent means LOCKED.</param>
 /// <param name="TimeZone">The location's IANA time zone, in which to show its times.</param>
 public sealed record StopBody(
     EvseId Evse,
