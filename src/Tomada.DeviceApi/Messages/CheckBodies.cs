@@ -13,11 +13,13 @@ namespace Tomada.DeviceApi;
 /// <param name="Stops">The remaining stops in driving order; 0 to 16.</param>
 /// <param name="Started">True if charging has started at the first stop. The check then begins
 /// there, with plan.startSocPermille as the charge on arrival.</param>
-/// <param name="Move">True to get new windows for the stops that the car would reach too late.
-/// </param>
+/// <param name="Move">True to get new windows for the stops without a leg that the car would reach
+/// too late.</param>
+/// <param name="EndedAt">With started: the time at which that session ended. The first stop's
+/// departureSocPermille is then the charge that the car left with.</param>
 public sealed record CheckRequest(
-    PlanRequest Plan, ImmutableArray<CheckStopBody> Stops, bool? Started = null, bool? Move = null)
-    : IDeviceBody<CheckRequest>
+    PlanRequest Plan, ImmutableArray<CheckStopBody> Stops, bool? Started = null, bool? Move = null,
+    Timestamp? EndedAt = null) : IDeviceBody<CheckRequest>
 {
     public static JsonTypeInfo<CheckRequest> Json => DeviceJson.Default.CheckRequest;
 
@@ -27,10 +29,13 @@ public sealed record CheckRequest(
         .Each("stops", x => x.Stops, CheckStopBody.Rules)
         .Also(x => x is { Started: true, Stops: [] or [{ Instead: not null }, ..] }
             ? "started: true; expected a first stop without instead"
+            : null)
+        .Also(x => x is { EndedAt: not null, Started: not true }
+            ? "endedAt: expected only with started"
             : null);
 }
 
-/// <summary>A reserved stop, and what the driver intends to do there.</summary>
+/// <summary>A stop, and what the driver intends to do there.</summary>
 /// <param name="Evse">The reserved EVSE.</param>
 /// <param name="Window">The reservation window.</param>
 /// <param name="EnergyWh">The energy at which charging stops.</param>
@@ -39,6 +44,12 @@ public sealed record CheckRequest(
 /// <param name="ExtraWh">Energy that the driver added to the planned charge; default 0.</param>
 /// <param name="StayUntil">The earliest departure; default: when charging ends.</param>
 /// <param name="Instead">Another EVSE at which to make this stop, as soon as it is free.</param>
+/// <param name="Leg">The stop's reservation. With it, the reply lists the change that it needs.
+/// </param>
+/// <param name="Arrival">The time at which the driver expects to be there; default: computed.
+/// </param>
+/// <param name="Unreserved">True for a stop without a reservation. Its window is then ignored.
+/// </param>
 public sealed record CheckStopBody(
     EvseId Evse,
     TimeWindow Window,
@@ -47,7 +58,10 @@ public sealed record CheckStopBody(
     int? ViasBefore = null,
     long? ExtraWh = null,
     Timestamp? StayUntil = null,
-    EvseId? Instead = null)
+    EvseId? Instead = null,
+    LegId? Leg = null,
+    Timestamp? Arrival = null,
+    bool? Unreserved = null)
 {
     internal static BodyRules<CheckStopBody> Rules { get; } = new BodyRules<CheckStopBody>()
         .Long("energyWh", x => x.EnergyWh, 0, DeviceLimits.EnergyWhMax)
@@ -61,11 +75,14 @@ public sealed record CheckStopBody(
 /// <param name="Arrival">The arrival at the destination. Absent if the car gets no further.</param>
 /// <param name="ArrivalSocPermille">The charge then.</param>
 /// <param name="Problem">The first problem. Absent if the trip can be driven.</param>
+/// <param name="Changes">The changes that the stops with a leg need, in driving order. The other
+/// fields describe the trip after them.</param>
 public sealed record CheckReply(
     ImmutableArray<CheckedStopBody> Stops,
     Timestamp? Arrival = null,
     int? ArrivalSocPermille = null,
-    CheckProblemBody? Problem = null) : IDeviceBody<CheckReply>
+    CheckProblemBody? Problem = null,
+    ImmutableArray<StopChangeBody>? Changes = null) : IDeviceBody<CheckReply>
 {
     public static JsonTypeInfo<CheckReply> Json => DeviceJson.Default.CheckReply;
 

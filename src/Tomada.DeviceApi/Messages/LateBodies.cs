@@ -20,13 +20,19 @@ public sealed record LateRequest(ImmutableArray<LegId> Legs, Timestamp Arrival, 
         .Long("stayMs", x => x.StayMs, 1, int.MaxValue);
 }
 
-/// <summary>The one change that makes room for the delay. Nothing is held yet.</summary>
+/// <summary>
+/// What makes room for the delay. Nothing is held yet. Send either the changes, or one request for
+/// the moves or the extension.
+/// </summary>
 /// <param name="Moves">A new leg for each old one, to send in one request/replace. Empty if there
 /// is an extension.</param>
-/// <param name="Extension">The only leg as it would be after request/extend.</param>
+/// <param name="Extension">The first leg as it would be after request/extend.</param>
 /// <param name="NoShowFee">The fee if the driver does not use the extended leg.</param>
+/// <param name="Changes">The change of each leg that needs one, in driving order.</param>
+/// <param name="Problem">The first stop at which the car cannot charge in full even so.</param>
 public sealed record LateReply(
-    ImmutableArray<LateMoveBody> Moves, ExtendReply? Extension = null, Money? NoShowFee = null)
+    ImmutableArray<LateMoveBody> Moves, ExtendReply? Extension = null, Money? NoShowFee = null,
+    ImmutableArray<StopChangeBody>? Changes = null, CheckProblemBody? Problem = null)
     : IDeviceBody<LateReply>
 {
     public static JsonTypeInfo<LateReply> Json => DeviceJson.Default.LateReply;
