@@ -181,6 +181,12 @@ public static class RoutingLimits
     /// <summary>Longest stay at a waypoint.</summary>
     public static TimeSpan StayMax { get; } = TimeSpan.FromHours(48);
 
+    /// <summary>
+    /// Longest drive from a waypoint to an EVSE at which the car charges during the stay. At a
+    /// farther one, it charges before or after the stay.
+    /// </summary>
+    public static TimeSpan StayDriveMax { get; } = TimeSpan.FromSeconds(30);
+
     /// <summary>Longest drive without a stop. A longer one is not planned.</summary>
     public static TimeSpan DriveMax { get; } = TimeSpan.FromDays(7);
 

@@ -165,6 +165,7 @@ internal sealed class RestCheck
             {
                 Spot = point.Spot,
                 At = way.At.Plus(drive.Duration),
+                Parked = drive.Duration <= RoutingLimits.StayDriveMax ? way.Parked : default,
                 EnergyWh = energyWh,
                 Low = way.Low ?? (isLow
                     ? new(RestProblemKind.LowBattery, point.Index, _car.SocPermille(energyWh))
@@ -187,7 +188,7 @@ internal sealed class RestCheck
 
     private Way? Leave(Way way, Point point, bool moves) => point.Stop switch
     {
-        null => way with { At = way.At.Plus(point.Stay) },
+        null => way with { At = way.At.Plus(point.Stay), Parked = point.Stay },
         { Instead: not null } => ChargeAnew(way, point),
         _ => ChargeAsReserved(way, point) ?? (moves ? ChargeAnew(way, point) : null),
     };
@@ -202,7 +203,8 @@ internal sealed class RestCheck
 
         bool isStarted = _query.IsStarted && point.Index == 0;
         Timestamp from = Latest(
-            way.At.Plus(RoutingLimits.PlugIn), stop.Window.From.Plus(RoutingLimits.SlackBefore));
+            way.At.Plus(RoutingLimits.PlugIn - way.Parked),
+            stop.Window.From.Plus(RoutingLimits.SlackBefore));
         from = isStarted ? from : Latest(from, _query.Now);
         int mostWh = Math.Max(way.EnergyWh, Math.Min(_chargeMaxWh, way.EnergyWh + stop.LimitWh));
         int fitsWh = isStarted ? way.EnergyWh : Math.Clamp(TargetWh(stop), way.EnergyWh, mostWh);
@@ -243,7 +245,8 @@ internal sealed class RestCheck
             from evse in option.Evses
             where stop.Instead is null || evse == stop.Instead
             let slot = SlotFinder.Find(
-                way.At, charging, way.WindowFrom, _query.Trip.WaitMax, _view.Busy(evse))
+                way.At.Plus(-way.Parked), charging, way.WindowFrom,
+                _query.Trip.WaitMax + way.Parked, _view.Busy(evse))
             where slot is not null
             let price = _view.PriceOf(
                 option, evse, levelWh - way.EnergyWh,
@@ -272,14 +275,20 @@ internal sealed class RestCheck
 
     private Way Charged(
         Way way, EvseId evse, StopOption option, TimeWindow window, Timestamp leaves, int levelWh,
-        Money? price) => way with
+        Money? price)
+    {
+        // A car that charges during a stay leaves only after it.
+        leaves = Latest(leaves, way.At.Plus(RoutingLimits.PlugOut));
+        return way with
         {
             At = leaves,
+            Parked = default,
             EnergyWh = levelWh,
             Stops = way.Stops.Add(new RestStop(
                 evse, option.Connector, window, _car.SocPermille(way.EnergyWh), leaves,
                 _car.SocPermille(levelWh), levelWh - way.EnergyWh, price)),
         };
+    }
 
     /// <summary>Plans round a target down, so it stands for the most that rounds to it.</summary>
     private int TargetWh(ReservedStop stop) => _car.WhAt(stop.TargetSocPermille + 1) - 1;
@@ -305,5 +314,5 @@ internal sealed class RestCheck
     /// <summary>One way to be at a spot. No new window may start before WindowFrom.</summary>
     private sealed record Way(
         Spot Spot, Timestamp At, int EnergyWh, Timestamp WindowFrom,
-        ImmutableArray<RestStop> Stops, RestProblem? Low);
+        ImmutableArray<RestStop> Stops, RestProblem? Low, TimeSpan Parked = default);
 }

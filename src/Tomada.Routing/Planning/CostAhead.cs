@@ -88,6 +88,12 @@ internal sealed class CostAhead
                 least.AsSpan(_journey.StateOf(segment, 0), _journey.StopCount),
                 least[_journey.StateOfOrigin(segment + 1)] + _journey.StayMs(segment + 1),
                 _weights.DrivenWhMs + whMs);
+            if (least[origin] < Never && _journey.StayWh(segment) is > 0 and double stayWh)
+            {
+                // A stop during the stay saves the time of plugging in and of charging.
+                double savedMs = whMs == 0 ? 0 : stayWh * 3_600_000 / _journey.StrongestW;
+                least[origin] -= Math.Min(_journey.StayMs(segment), s_plugMs + (long)savedMs + 1);
+            }
         }
 
         return least;

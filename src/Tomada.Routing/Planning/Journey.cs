@@ -1,3 +1,5 @@
+using Tomada.Primitives;
+
 namespace Tomada.Routing;
 
 /// <summary>
@@ -107,6 +109,49 @@ internal sealed class Journey
     public long StayMs(int segment) => segment is 0 || segment == _segments.Length
         ? 0
         : (long)Query.Vias[segment - 1].Stay.TotalMilliseconds;
+
+    /// <summary>Returns whether a drive is so short that it stays at the same place.</summary>
+    public static bool IsNextDoor(in Leg leg) =>
+        leg.TimeMs <= RoutingLimits.StayDriveMax.TotalMilliseconds;
+
+    /// <summary>Returns at least what the car can charge in the stay before a segment.</summary>
+    public double StayWh(int segment)
+    {
+        double powerW = _segments[segment].First.Where(leg => IsNextDoor(leg))
+            .SelectMany(leg => Options[leg.Stop]!)
+            .Select(option => option.Curve.StrongestW).DefaultIfEmpty().Max();
+        return Math.Min(ChargeMaxWh, powerW * StayMs(segment) / 3_600_000);
+    }
+
+    /// <summary>
+    /// Finds the first slot at an EVSE. If the car is parked there for a stay, the window lasts
+    /// until the stay ends, unless that is too long or the EVSE is taken by then.
+    /// </summary>
+    /// <param name="timeMs">When the car is at the EVSE, and any stay there is over.</param>
+    /// <param name="parkedMs">The length of that stay.</param>
+    /// <param name="windowFromMs">The earliest start of the window.</param>
+    /// <param name="charging">The duration of the charging.</param>
+    /// <param name="busy">The windows that are taken.</param>
+    public Slot? FindSlot(
+        long timeMs, long parkedMs, long windowFromMs, TimeSpan charging,
+        IReadOnlyList<TimeWindow> busy)
+    {
+        Slot? found = Find(charging);
+        return found is { } slot && slot.ChargeUntil.UnixMs < timeMs
+            && Find(new Timestamp(timeMs).Since(slot.ChargeFrom)) is { } whole
+            && whole.ChargeFrom == slot.ChargeFrom
+                ? slot with { Window = whole.Window }
+                : found;
+
+        Slot? Find(TimeSpan length) => SlotFinder.Find(
+            new Timestamp(timeMs - parkedMs), length, new Timestamp(windowFromMs),
+            Query.WaitMax + TimeSpan.FromMilliseconds(parkedMs, 0), busy);
+    }
+
+    /// <summary>Returns when the car drives on, after both the charging and any stay.</summary>
+    public static long LeavesMs(Slot slot, long stayUntilMs) =>
+        new Timestamp(Math.Max(slot.ChargeUntil.UnixMs, stayUntilMs))
+            .Plus(RoutingLimits.PlugOut).UnixMs;
 
     /// <summary>The way of a drive from one state to another, searched again.</summary>
     public RoutePath PathOf(int from, int to, Shortest by)

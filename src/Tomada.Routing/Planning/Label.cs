@@ -20,6 +20,7 @@ namespace Tomada.Routing;
 /// <param name="Parent">Where it came from; null at the start.</param>
 /// <param name="By">How its drive was found; meaningless where it charged.</param>
 /// <param name="Charge">What was charged; null where it drove.</param>
+/// <param name="ParkedMs">The stay that ends at this time. The car can charge during it.</param>
 internal sealed record Label(
     int State,
     long TimeMs,
@@ -30,7 +31,8 @@ internal sealed record Label(
     int Stops,
     Label? Parent,
     Shortest By,
-    Charge? Charge)
+    Charge? Charge,
+    long ParkedMs = 0)
 {
     private static readonly long s_windowLeadMs =
         (RoutingLimits.SlackBefore - RoutingLimits.PlugIn).Ticks / TimeSpan.TicksPerMillisecond;
@@ -42,7 +44,7 @@ internal sealed record Label(
     /// A car that came then, free of earlier windows, could charge as soon as this one: after a
     /// short drive the window of the stop before may still run.
     /// </summary>
-    public long AsIfThereMs { get; } = Math.Max(TimeMs, WindowFromMs + s_windowLeadMs);
+    public long AsIfThereMs { get; } = Math.Max(TimeMs - ParkedMs, WindowFromMs + s_windowLeadMs);
 
     /// <summary>
     /// Whether nothing that starts with the other could end better than with this one.
@@ -62,10 +64,12 @@ internal sealed record Label(
 
     private bool IsTie(Label other) => TimeMs == other.TimeMs && EnergyWh == other.EnergyWh;
 
-    /// <summary>Whether this way already charged at the EVSE: a plan visits each once.</summary>
-    public bool HasUsed(EvseId evse)
+    /// <summary>Returns whether the car has charged at an EVSE since the last waypoint.</summary>
+    /// <param name="evse">The EVSE.</param>
+    /// <param name="firstState">The lowest state of this label's segment.</param>
+    public bool HasUsed(EvseId evse, int firstState)
     {
-        for (Label? at = this; at is not null; at = at.Parent)
+        for (Label? at = this; at is not null && at.State >= firstState; at = at.Parent)
         {
             if (at.Charge is { } charge && charge.Evse == evse)
             {

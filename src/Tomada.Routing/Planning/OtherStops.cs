@@ -124,8 +124,9 @@ internal sealed class OtherStops
             before.TimeMs + leg.TimeMs,
             before.EnergyWh - leg.EnergyWh,
             next.EnergyWh + then.EnergyWh,
-            then.TimeMs + stayMs);
-        long soonestMs = way.ArrivalMs + way.OnwardMs
+            then.TimeMs + stayMs,
+            Journey.IsNextDoor(leg) ? before.ParkedMs : 0);
+        long soonestMs = way.ArrivalMs - way.ParkedMs + way.OnwardMs
             + (RoutingLimits.PlugIn + RoutingLimits.PlugOut).Ticks / TimeSpan.TicksPerMillisecond;
         return (way.DepartureWh <= _journey.ChargeMaxWh && way.DepartureWh > way.ArrivalWh
             ? soonestMs + (option.Curve.TimeBetween(way.ArrivalWh, way.DepartureWh).Ticks
@@ -138,11 +139,8 @@ internal sealed class OtherStops
         TimeSpan charging = way.Option.Curve.TimeBetween(way.ArrivalWh, way.DepartureWh);
         foreach (EvseId evse in way.Option.Evses.Where(each => !_used.Contains(each)))
         {
-            if (SlotFinder.Find(
-                new Timestamp(way.ArrivalMs),
-                charging,
-                new Timestamp(before.WindowFromMs),
-                _journey.Query.WaitMax,
+            if (_journey.FindSlot(
+                way.ArrivalMs, way.ParkedMs, before.WindowFromMs, charging,
                 _journey.View.Busy(evse)) is not { } slot)
             {
                 continue;
@@ -151,7 +149,7 @@ internal sealed class OtherStops
             int energyWh = way.DepartureWh - way.ArrivalWh;
             Money? price = _journey.View.PriceOf(
                 way.Option, evse, energyWh, new TimeWindow(slot.ChargeFrom, slot.ChargeUntil));
-            long nextMs = slot.ChargeUntil.Plus(RoutingLimits.PlugOut).UnixMs + way.OnwardMs;
+            long nextMs = Journey.LeavesMs(slot, way.ArrivalMs) + way.OnwardMs;
             if (price?.Currency == _journey.Query.Currency)
             {
                 yield return new OtherStop(
@@ -166,5 +164,6 @@ internal sealed class OtherStops
     }
 
     private sealed record Way(
-        StopOption Option, long ArrivalMs, int ArrivalWh, int DepartureWh, long OnwardMs);
+        StopOption Option, long ArrivalMs, int ArrivalWh, int DepartureWh, long OnwardMs,
+        long ParkedMs);
 }

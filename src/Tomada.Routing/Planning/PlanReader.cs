@@ -78,7 +78,7 @@ internal static class PlanReader
             charge.Option.Tariff,
             charge.Option.Connector,
             charge.Slot.Window,
-            new Timestamp(arrived.TimeMs),
+            new Timestamp(arrived.TimeMs - arrived.ParkedMs),
             arrived.EnergyWh,
             car.SocPermille(arrived.EnergyWh),
             charge.Slot.ChargeFrom,

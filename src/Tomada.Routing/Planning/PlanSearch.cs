@@ -108,10 +108,11 @@ internal sealed class PlanSearch
     {
         int state = _journey.StateOf(segment, leg.Stop);
         long stayMs = 0;
+        long parkedMs = Journey.IsNextDoor(leg) ? from.ParkedMs : 0;
         if (leg.Stop == _journey.StopCount)
         {
             state = _journey.StateOfOrigin(segment + 1);
-            stayMs = _journey.StayMs(segment + 1);
+            parkedMs = stayMs = _journey.StayMs(segment + 1);
         }
 
         int arrivalWh = from.EnergyWh - leg.EnergyWh;
@@ -128,7 +129,8 @@ internal sealed class PlanSearch
                 from.Stops,
                 from,
                 leg.By,
-                null));
+                null,
+                parkedMs));
         }
     }
 
@@ -189,8 +191,11 @@ internal sealed class PlanSearch
 
     private void Add(Label label)
     {
+        // The bound at a stop counts the charging, which a stay there may already cover.
+        long coveredMs = label.ParkedMs == 0 || _journey.IsOrigin(label.State) ? 0 : label.ParkedMs;
+        long cost = label.Cost - coveredMs;
         if ((_journey.Query.PriceMax is { } cap && label.Price > cap.Amount)
-            || !IsWorth(label.State, label.TimeMs, label.EnergyWh, label.Cost)
+            || !IsWorth(label.State, label.TimeMs - coveredMs, label.EnergyWh, cost)
             || !_frontier.TryAdd(label))
         {
             return;
@@ -201,8 +206,7 @@ internal sealed class PlanSearch
         long ahead = _aim.IsExploring
             ? 0
             : Math.Max(0, _aim.Ahead.Least(label.State, label.EnergyWh));
-        long stretched =
-            label.Cost + ahead + (long)((double)ahead * _aim.GapPermille / 1000);
+        long stretched = cost + ahead + (long)((double)ahead * _aim.GapPermille / 1000);
         _open.Enqueue(label, (stretched, label.Price, _labels++));
         if (label.State == _journey.EndState && !_aim.IsExploring)
         {

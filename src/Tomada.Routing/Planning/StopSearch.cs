@@ -30,7 +30,8 @@ internal sealed class StopSearch(PlanSearch search, Label label, StopOption opti
         _readyCost = label.Cost + (_readyMs - label.TimeMs) + search.Aim.Weights.StopMs
             + option.AversionMs;
         (int segment, int stop) = _journey.Of(label.State);
-        foreach (double bend in option.Curve.BendsWh.Append(_journey.ChargeMaxWh))
+        IEnumerable<double> levelsWh = option.Curve.BendsWh.Append(_journey.ChargeMaxWh);
+        foreach (double bend in label.ParkedMs > 0 ? levelsWh.Append(AfterStay(soonest)) : levelsWh)
         {
             int wh = (int)bend;
             if (wh > label.EnergyWh && wh <= _journey.ChargeMaxWh
@@ -66,6 +67,22 @@ internal sealed class StopSearch(PlanSearch search, Label label, StopOption opti
         {
             Drive(leg, _journey.StateOfOrigin(segment + 1), segment);
         }
+    }
+
+    /// <summary>Returns the energy that the battery can reach by the end of the stay.</summary>
+    private int AfterStay(Slot soonest)
+    {
+        TimeSpan left = new Timestamp(label.TimeMs).Since(soonest.ChargeFrom);
+        (int fitsWh, int mostWh) = (label.EnergyWh, _journey.ChargeMaxWh);
+        while (fitsWh < mostWh)
+        {
+            int middleWh = (fitsWh + mostWh + 1) / 2;
+            (fitsWh, mostWh) = option.Curve.TimeBetween(label.EnergyWh, middleWh) <= left
+                ? (middleWh, mostWh)
+                : (fitsWh, middleWh - 1);
+        }
+
+        return fitsWh;
     }
 
     private void Drive(in Leg leg, int state, int segment)
@@ -165,7 +182,7 @@ internal sealed class StopSearch(PlanSearch search, Label label, StopOption opti
         }
 
         search.NoteEnergy(label.State, level.EnergyWh);
-        long leavesMs = slot.ChargeUntil.Plus(RoutingLimits.PlugOut).UnixMs;
+        long leavesMs = Journey.LeavesMs(slot, label.TimeMs);
         CostWeights weights = search.Aim.Weights;
         return new Label(
             label.State,
@@ -185,17 +202,14 @@ internal sealed class StopSearch(PlanSearch search, Label label, StopOption opti
     private (EvseId Evse, Slot Slot)? FirstFree(TimeSpan charging)
     {
         _evses ??= [.. option.Evses
-            .Where(evse => search.Aim.Without?.Contains(evse) != true && !label.HasUsed(evse))
+            .Where(evse => search.Aim.Without?.Contains(evse) != true
+                && !label.HasUsed(evse, _journey.StateOf(_journey.Of(label.State).Segment, 0)))
             .Select(evse => (evse, _journey.View.Busy(evse)))];
         (EvseId Evse, Slot Slot)? first = null;
         foreach ((EvseId evse, IReadOnlyList<TimeWindow> busy) in _evses)
         {
-            if (SlotFinder.Find(
-                new Timestamp(label.TimeMs),
-                charging,
-                new Timestamp(label.WindowFromMs),
-                _journey.Query.WaitMax,
-                busy) is { } slot
+            if (_journey.FindSlot(label.TimeMs, label.ParkedMs, label.WindowFromMs, charging, busy)
+                is { } slot
                 && (first is null || slot.ChargeFrom < first.Value.Slot.ChargeFrom))
             {
                 first = (evse, slot);

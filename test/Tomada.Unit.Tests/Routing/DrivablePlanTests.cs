@@ -166,7 +166,7 @@ public class DrivablePlanTests
         trip,
         [.. plan.Stops.Select(stop => new ReservedStop(
             stop.Evse, stop.Window, Worlds.Car.BatteryWh, stop.DepartureSocPermille,
-            plan.Vias.Count(via => via.Departure <= stop.Arrival)))],
+            plan.Vias.Count(via => via.Arrival <= stop.Arrival)))],
         trip.Departure);
 
     /// <summary>Follows the drawn line, and takes no length or energy from the planner.</summary>

@@ -29,7 +29,7 @@ public class QueryTests
                 Assert.Contains(place, plan.Legs.SelectMany(leg => leg.Places));
                 Assert.True(
                     passed.Arrival >= plan.Departure && passed.Departure <= plan.Arrival);
-                RequireTimes(plan, stay);
+                RequireTimes(plan, passed);
             }
         },
         iter: 200);
@@ -37,7 +37,7 @@ public class QueryTests
     /// <summary>
     /// With roads of several speeds it may: a drive takes the fastest way or the most frugal one,
     /// and a via place can part it into one of each. A stay there can only take the place of time
-    /// that the car would wait at a plug.
+    /// that the car would wait at a plug, or of a stop at that place.
     /// </summary>
     [Fact]
     public void Where_the_fastest_way_is_the_most_frugal_a_via_place_never_saves_time() =>
@@ -50,7 +50,11 @@ public class QueryTests
             {
                 TripPlan straight = Best(world, world.Query)!;
                 var waited = TimeSpan.FromTicks(straight.Stops.Sum(stop => stop.Waiting.Ticks));
-                Assert.True(straight.Arrival.Plus(stay) <= plan.Arrival.Plus(waited));
+                TimeSpan covered = plan.Stops
+                    .Where(stop => stop.Arrival == plan.Vias[0].Arrival)
+                    .Select(stop => stop.ChargeUntil.Since(stop.Arrival))
+                    .Select(time => time < stay ? time : stay).FirstOrDefault();
+                Assert.True(straight.Arrival.Plus(stay) <= plan.Arrival.Plus(waited + covered));
             }
         },
         iter: 200);
@@ -280,8 +284,12 @@ public class QueryTests
         Assert.Equal(RoutingLimits.LegTablesMax + 2, legs.Made);
     }
 
-    private static void RequireTimes(TripPlan plan, TimeSpan stay)
+    private static void RequireTimes(TripPlan plan, PlanVia via)
     {
+        // A stay at a charger is part of that stop.
+        bool isAtStop = plan.Stops.Any(
+            stop => stop.Arrival == via.Arrival && stop.Departure >= via.Departure);
+        TimeSpan stay = isAtStop ? default : via.Departure.Since(via.Arrival);
         TimeSpan stops = TimeSpan.FromMilliseconds(
             plan.Stops.Sum(stop => (stop.Departure.Since(stop.Arrival)).TotalMilliseconds));
         Assert.Equal(plan.DrivingTime + stops + stay, plan.Arrival.Since(plan.Departure));

@@ -213,6 +213,7 @@ public class RestCheckTests
             (int place, double minute, double wh) = (0, 0, 30.0 * SocPermille);
             double now = MinuteOf(query.Now);
             bool isViaAhead = Via > 0;
+            double parked = 0;
             Assert.Equal(query.Stops.Length, offer.Stops.Length);
             foreach ((RestStop stop, ReservedStop held) in offer.Stops.Zip(query.Stops))
             {
@@ -227,7 +228,9 @@ public class RestCheckTests
                 minute = held.Instead is null ? minute : Math.Max(minute, now);
                 (int site, int kw) = PlugOf(stop.Evse);
                 GoTo(site, site == place ? 0 : 3_000);
-                minute = Math.Max(minute + 3, Math.Max(MinuteOf(stop.Window.From), now));
+                Assert.True(minute <= MinuteOf(stop.Departure));
+                minute = Math.Max(minute - parked + 3, Math.Max(MinuteOf(stop.Window.From), now));
+                parked = 0;
                 for (double left = stop.EnergyWh; left > 0; left -= 20)
                 {
                     double stepWh = Math.Min(left, 20);
@@ -252,13 +255,14 @@ public class RestCheckTests
                 if (isViaAhead && isDue)
                 {
                     GoTo(Via, 3_000);
-                    (minute, isViaAhead) = (minute + StayMinutes, false);
+                    (minute, parked, isViaAhead) = (minute + StayMinutes, StayMinutes, false);
                 }
             }
 
             void GoTo(int next, double leastWh)
             {
                 int km = KmBetween(place, next);
+                parked = km == 0 ? parked : 0;
                 (place, minute, wh) = (next, minute + (km * MinutesPerKm), wh - (km * WhPerKm));
                 Assert.True(wh >= leastWh - ToleranceWh, $"{wh} Wh at place {next}");
             }
