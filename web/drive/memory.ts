@@ -1,7 +1,7 @@
 // The single values that this browser stores for the driver. Lists are in stored.svelte.ts.
 import type { Vehicle } from './contract';
 import type { Credential } from './account/enroll';
-import type { Draft } from './plan/planner.svelte';
+import type { Draft } from './plan/draft';
 
 export interface Memory {
   credential: Credential | null;

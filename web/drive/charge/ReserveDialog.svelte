@@ -10,6 +10,7 @@
   import { driver } from '../driver.svelte';
   import { network } from '../network.svelte';
   import type { Evse } from '../node';
+  import Emergency from '../trips/Emergency.svelte';
   import { duration } from '../trips/format';
   import Offer from '../trips/Offer.svelte';
   import { spotOf, zoneOf } from '../trips/places';
@@ -45,6 +46,7 @@
   let start = $state(localInput(onGrid(driver.now(Date.now()) + reserveAheadMs), zone));
   let minutes = $state(60);
   let kwh = $state(batteryKwh);
+  let priority = $state<'EMERGENCY'>();
 
   const slotOf = (evse: string) => `${evse} ${start} ${minutes}`;
   // Only the first statuses count, because the charger must not change under the driver's finger.
@@ -85,7 +87,7 @@
     if (terms) {
       const reserved = { until: terms.leg.window.until, energyWh: terms.leg.energyWh };
       const itinerary = { stops: [{ ...spotOf(terms.leg), price: terms.estimate, reserved }] };
-      trips.place('reserve', { legs: [terms.leg], itinerary });
+      trips.place('reserve', { legs: [terms.leg], priority, itinerary });
     }
     return Promise.resolve();
   }
@@ -143,6 +145,7 @@
     <Previewed data={result} error={offered.error} />
     {#if terms}<Offer {terms} estimate={terms.estimate} />{/if}
   {/if}
+  <Emergency bind:priority />
 </Dialog>
 
 <style>

@@ -9,6 +9,7 @@
   import Cancellations from '../trips/Cancellations.svelte';
   import { replacing } from '../trips/changes';
   import Charger from '../trips/Charger.svelte';
+  import Emergency from '../trips/Emergency.svelte';
   import type { ShownStop } from '../trips/model';
   import Offer from '../trips/Offer.svelte';
   import { spotOf } from '../trips/places';
@@ -30,6 +31,7 @@
   const { plan, results, replaced, close }: Props = $props();
 
   let allowance = $state<Allowance>('margin');
+  let priority = $state<'EMERGENCY'>();
   const offered = resource(async () => {
     const asked = allowance;
     const legs = legsOf(plan.stops, results.journey.plan.vehicle.batteryWh, asked);
@@ -47,9 +49,9 @@
     const itinerary = itineraryOf(plan, places, journey.plan, legs, spotOf);
     if (replaced.length > 0) {
       const { target, releases } = replacing(replaced, replaced);
-      trips.place('replace', { ...target, legs, journey, itinerary: { ...itinerary, releases } });
+      trips.place('replace', { ...target, legs, journey, priority, itinerary: { ...itinerary, releases } });
     } else {
-      trips.place('reserve', { legs, journey, itinerary });
+      trips.place('reserve', { legs, journey, priority, itinerary });
     }
     return Promise.resolve();
   }
@@ -89,6 +91,7 @@
       <Offer terms={each} estimate={plan.stops[i]?.price} hidesNoFee={hasNoFees} />
     </section>
   {/each}
+  <Emergency bind:priority />
   <Cancellations stops={replaced} isReplaced />
 </Dialog>
 

@@ -1,28 +1,15 @@
 // The trip being planned. The form survives a reload; the plans do not, because they age quickly.
 import type { NoPlan, Snapped } from '../../shared/map/noPlan';
-import type { Place } from '../../shared/map/places';
 import { go, link } from '../../shared/router';
 import { localInput } from '../../shared/zones';
-import type { Journey, Objective, Plan, PlanRequest, Reply } from '../contract';
+import type { Journey, Plan, PlanRequest, Reply } from '../contract';
 import { driver } from '../driver.svelte';
 import { recall, remember } from '../memory';
 import { lastUsed, type Checked } from '../trips/changes';
 import type { Journey as ShownJourney, Places } from '../trips/model';
 import { spotOf } from '../trips/places';
+import { emptyDraft } from './draft';
 import { distinct } from './itinerary';
-
-export interface Draft {
-  from: Place | null;
-  to: Place | null;
-  vias: { place: Place | null; stayMinutes: number }[];
-  arrivalSocPermille: number;
-  reserveSocPermille: number;
-  waitMinutes: number;
-  objective: Objective;
-  /** Hours from now, or `date` for the local time in `date`. */
-  leave: number | 'date';
-  date: string;
-}
 
 export interface Results {
   journey: Journey;
@@ -32,10 +19,6 @@ export interface Results {
 }
 
 const minuteMs = 60_000;
-const emptyDraft = (): Draft => ({
-  from: null, to: null, vias: [], arrivalSocPermille: 100, reserveSocPermille: 100,
-  waitMinutes: 120, objective: 'FASTEST', leave: 0, date: '',
-});
 
 class Planner {
   draft = $state(recall('draft') ?? emptyDraft());

@@ -50,6 +50,13 @@ export const t = texts({
     'Charging stops at the energy limit or when the reservation ends.',
     'A recarga é interrompida no limite de energia ou quando a reserva termina.',
   ],
+  emergency: ['This is an emergency', 'É uma emergência'],
+  'emergency.how': [
+    'If your car cannot reach any other charger, ask to go ahead of drivers who request the same '
+      + 'time but have not reserved it yet.',
+    'Se o seu carro não alcança nenhum outro carregador, peça prioridade sobre quem pedir o mesmo '
+      + 'horário e ainda não tiver reserva.',
+  ],
   estimate: ['Estimate', 'Estimativa'],
   max: ['Maximum', 'Máximo'],
   noShow: ['No-show fee', 'Taxa de não comparecimento'],

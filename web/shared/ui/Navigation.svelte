@@ -193,10 +193,12 @@
 
   @media (max-width: 899px) {
     .bottom {
+      /* The arrows' margins use these, and would otherwise make the links overflow. */
+      --gap: 0px;
+      --pad: 0px;
       position: fixed;
       z-index: 1050;
       inset: auto 0 0;
-      gap: 0;
       padding: 0 0 env(safe-area-inset-bottom);
       border-top: 1px solid var(--line);
       border-bottom: 0;
