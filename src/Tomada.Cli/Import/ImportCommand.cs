@@ -48,8 +48,13 @@ internal static class ImportCommand
             Description = "A directory of SRTM elevation tiles, such as N49E008.hgt. Without it, "
                 + "only roads with an incline tag have a slope.",
         };
+        Option<bool> seasonal = new("--keep-seasonal")
+        {
+            Description = "Keep the roads that close for months, such as mountain passes. Plans "
+                + "then use them all year.",
+        };
         Option<FileInfo?> json = ReportOutput.JsonOption();
-        Command command = new("osm", OsmHelp) { file, target, country, heights, json };
+        Command command = new("osm", OsmHelp) { file, target, country, heights, seasonal, json };
         command.SetAction(parsed =>
         {
             ImportReport report = OsmImport.Run(
@@ -57,7 +62,8 @@ internal static class ImportCommand
                 parsed.GetRequiredValue(target),
                 isBrazil: parsed.GetValue(country) == "br",
                 parsed.GetValue(heights),
-                Console.Error.WriteLine);
+                Console.Error.WriteLine,
+                parsed.GetValue(seasonal));
             ReportOutput.Write(report, parsed.GetValue(json));
             return ExitCodes.Passed;
         });

@@ -17,7 +17,7 @@ public static class OsmImport
     /// <exception cref="UserException">The map cannot be read, or the write failed.</exception>
     public static ImportReport Run(
         FileInfo map, FileInfo target, bool isBrazil, DirectoryInfo? tiles,
-        Action<string> progress)
+        Action<string> progress, bool keepsSeasonal = false)
     {
         if (tiles is { Exists: false })
         {
@@ -35,7 +35,8 @@ public static class OsmImport
         try
         {
             using Stream stream = Open(map);
-            RoadGraph graph = Read(map.Name, stream, isBrazil, report, progress, tiles);
+            RoadGraph graph =
+                Read(map.Name, stream, isBrazil, report, progress, tiles, keepsSeasonal);
             OsmProgress steps = new(progress);
             MapSize.Collect(graph.EdgeCount);
             graph.Prepare(steps.Begin(OsmStep.Routes));
@@ -63,6 +64,7 @@ public static class OsmImport
     /// <param name="report">Receives the counts.</param>
     /// <param name="progress">Receives progress messages.</param>
     /// <param name="tiles">A directory of elevation tiles, or null.</param>
+    /// <param name="keepsSeasonal">Whether to keep the roads that close for months.</param>
     /// <exception cref="OsmUnreadableException">It cannot be read, or is too large.</exception>
     [MethodImpl(MethodImplOptions.NoInlining)]
     public static RoadGraph Read(
@@ -71,9 +73,11 @@ public static class OsmImport
         bool isBrazil,
         ImportReport report,
         Action<string>? progress = null,
-        DirectoryInfo? tiles = null)
+        DirectoryInfo? tiles = null,
+        bool keepsSeasonal = false)
     {
-        RoadArrays map = ReadArrays(name, file, isBrazil, report, new OsmProgress(progress), tiles);
+        RoadArrays map = ReadArrays(
+            name, file, isBrazil, report, new OsmProgress(progress), tiles, keepsSeasonal);
         MapSize.Collect(map.Edges.Length);
         if (!RoadGraph.TryBuild(map, out RoadGraph? graph, out string? why))
         {
@@ -101,9 +105,9 @@ public static class OsmImport
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static RoadArrays ReadArrays(
         string name, Stream file, bool isBrazil, ImportReport report, OsmProgress steps,
-        DirectoryInfo? tiles)
+        DirectoryInfo? tiles, bool keepsSeasonal)
     {
-        OsmData data = new OsmReader(isBrazil, report, MemoryBytes)
+        OsmData data = new OsmReader(isBrazil, report, MemoryBytes, keepsSeasonal)
             .Read(name, file, steps, hasHeights: tiles is not null);
         return RoadNetwork.Build(data, report, tiles, steps.Begin(OsmStep.Junctions));
     }

@@ -9,9 +9,10 @@ public sealed class OsmUnreadableException(string message) : Exception(message);
 /// Reads a file twice: first the ways that cars use and the turn restrictions, and then the nodes
 /// of those ways and the towns. So its memory follows the roads, and not the buildings.
 /// </summary>
-internal sealed class OsmReader(bool isBrazil, ImportReport report, long memoryBytes)
+internal sealed class OsmReader(
+    bool isBrazil, ImportReport report, long memoryBytes, bool keepsSeasonal = false)
 {
-    private readonly WayRules _rules = new(isBrazil, report);
+    private readonly WayRules _rules = new(isBrazil, report, keepsSeasonal);
     private readonly OsmData _data = new();
 
     /// <summary>All roads so far, including those that no longer fit in memory.</summary>
@@ -193,8 +194,8 @@ internal sealed class OsmReader(bool isBrazil, ImportReport report, long memoryB
         }
     }
 
-    private static NodeMarks MarksOf(OsmTags tags) =>
-        (WayAccess.IsClosedNode(tags) ? NodeMarks.Closed : NodeMarks.None)
+    private NodeMarks MarksOf(OsmTags tags) =>
+        (_rules.IsClosedNode(tags) ? NodeMarks.Closed : NodeMarks.None)
         | (tags.GetValueOrDefault("barrier") == "toll_booth"
             ? NodeMarks.TollBooth | NodeMarks.Junction
             : NodeMarks.None);

@@ -18,6 +18,11 @@ internal sealed class WayAccess(ImportReport report)
     private static readonly string[] s_forward = [.. s_keys.Select(key => key + ":forward")];
     private static readonly string[] s_backward = [.. s_keys.Select(key => key + ":backward")];
 
+    private static readonly string[] s_conditional =
+        [.. s_keys.Select(key => key + ":conditional")];
+
+    private static readonly string[] s_seasonal = ["seasonal", "winter_road", "ice_road"];
+
     private static readonly FrozenSet<string> s_closed = FrozenSet.Create(
         StringComparer.Ordinal,
         "no", "private", "agricultural", "forestry", "military", "emergency", "bus", "psv", "taxi",
@@ -39,6 +44,28 @@ internal sealed class WayAccess(ImportReport report)
         return (
             isForAll && !IsClosed(tags, s_forward),
             isForAll && !IsClosed(tags, s_backward));
+    }
+
+    /// <summary>Whether a way or barrier is closed to cars for a month or more a year.</summary>
+    public static bool IsSeasonal(OsmTags tags)
+    {
+        foreach (string key in s_seasonal)
+        {
+            if (Value(tags, key) is not (null or "no"))
+            {
+                return true;
+            }
+        }
+
+        foreach (string key in s_conditional)
+        {
+            if (Value(tags, key) is { } value && Seasons.LongValues(value).Any(s_closed.Contains))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>Whether cars are named at all, by a tag more special than 'access'.</summary>

@@ -11,7 +11,8 @@ namespace Tomada.Import.Osm;
 /// </summary>
 /// <param name="isBrazil">Which limits hold where none is stated.</param>
 /// <param name="report">Where what is left aside is counted.</param>
-internal sealed class WayRules(bool isBrazil, ImportReport report)
+/// <param name="keepsSeasonal">Whether to keep the roads that close for months.</param>
+internal sealed class WayRules(bool isBrazil, ImportReport report, bool keepsSeasonal = false)
 {
     private const int FerryKmh = 20;
 
@@ -47,6 +48,15 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
             return null;
         }
 
+        return RejectSeasonal(id, tags) ? null : Road(id, highway, found, tags);
+    }
+
+    /// <summary>Whether a node stops cars.</summary>
+    public bool IsClosedNode(OsmTags tags) => WayAccess.IsClosedNode(tags)
+        || (!keepsSeasonal && tags.ContainsKey("barrier") && WayAccess.IsSeasonal(tags));
+
+    private WayUse? Road(long id, string highway, RoadClass found, OsmTags tags)
+    {
         (bool isOpen, bool isOpenBack) = WayAccess.Of(tags);
         if (!(isOpen || isOpenBack) || Value(tags, "area") == "yes")
         {
@@ -88,6 +98,17 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
             IsThroughOnly: IsThroughOnly(highway, tags));
     }
 
+    private bool RejectSeasonal(long id, OsmTags tags)
+    {
+        if (keepsSeasonal || !WayAccess.IsSeasonal(tags))
+        {
+            return false;
+        }
+
+        report.Refuse("road closed for months; --keep-seasonal imports it", "way", id);
+        return true;
+    }
+
     private static bool IsThroughOnly(string highway, OsmTags tags) =>
         highway is "motorway" or "motorway_link"
         || Value(tags, "motorroad") == "yes"
@@ -103,6 +124,11 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
         if (!(forward || backward) || isForPeople)
         {
             report.Refuse("ferry that carries no cars", "way", id);
+            return null;
+        }
+
+        if (RejectSeasonal(id, tags))
+        {
             return null;
         }
 

@@ -57,6 +57,48 @@ public class MapTests
             [forward, backward], Edges(Square(tag, more, "maxspeed=30"), (1, 2), (2, 1)));
 
     [Theory]
+    [InlineData("access:conditional=no @ (Nov-May)", 3)]
+    [InlineData("motor_vehicle:conditional=no@Oct 15 - Jun 01", 3)]
+    [InlineData("vehicle:conditional=no @ (November-April 00:00-24:00)", 3)]
+    [InlineData("motorcar:conditional=destination @ (Mo-Fr); private @ winter", 3)]
+    [InlineData("access:conditional=no @ (Jun-Oct 20:00-06:00; Nov-May)", 3)]
+    [InlineData("access:conditional=no @ (Dec,Jan,Feb)", 3)]
+    [InlineData("seasonal=summer", 3)]
+    [InlineData("ice_road=yes", 3)]
+    [InlineData("seasonal=no", 1)]
+    [InlineData("access:conditional=no @ (Nov-May 20:00-07:00)", 1)]
+    [InlineData("access:conditional=no @ (Dec,Jan 20:00-07:00)", 1)]
+    [InlineData("access:conditional=no @ (Apr-Oct Sa,Su)", 1)]
+    [InlineData("access:conditional=no @ (Dec 24-Jan 02)", 1)]
+    [InlineData("access:conditional=no @ (Mar 31)", 1)]
+    [InlineData("access:conditional=no @ (2019 Mar 01-2019 Sep 30)", 1)]
+    [InlineData("access:conditional=no @ (Nov-Apr AND snow)", 1)]
+    [InlineData("access:conditional=destination @ (Nov-May)", 1)]
+    [InlineData("hgv:conditional=no @ (Nov-May)", 1)]
+    public void A_road_that_closes_for_months_is_imported_only_on_request(string tag, int edges)
+    {
+        MapText kept = Square(tag, "maxspeed=30");
+        kept.KeepsSeasonal = true;
+        Assert.Equal([edges], Edges(Square(tag, "maxspeed=30"), (1, 2)));
+        Assert.Equal([1], Edges(kept, (1, 2)));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_gate_that_closes_for_months_closes_its_road(bool keepsSeasonal)
+    {
+        RoadGraph graph = new MapText { KeepsSeasonal = keepsSeasonal }
+            .Node(1, 0, 0).Node(2, 1, 0, "barrier=gate", "access:conditional=no @ (Nov-May)")
+            .Node(3, 2, 0).Node(4, 1, 3)
+            .Way(10, [1, 2, 3], "highway=primary").Way(11, [1, 4, 3], "highway=primary")
+            .Node(5, -1, 0).Way(12, [5, 1], "highway=primary")
+            .Node(6, 3, 0).Way(13, [3, 6], "highway=primary").Import();
+        Assert.Equal(
+            keepsSeasonal, graph.FastestPath(MapText.Id(5), MapText.Id(6))!.LengthM < 500);
+    }
+
+    [Theory]
     [InlineData("motor_vehicle:conditional=no @ (22:00-06:00)", "motor_vehicle:conditional")]
     [InlineData("maxheight=1.8", "maxheight")]
     [InlineData("access:lanes=yes|no", "access:lanes")]

@@ -13,6 +13,8 @@ internal sealed class MapText
 
     public ImportReport Report { get; } = new("ways");
 
+    public bool KeepsSeasonal { get; set; }
+
     /// <summary>A node; its place is column and row of the grid.</summary>
     public MapText Node(long id, int column, int row, params string[] tags)
     {
@@ -55,7 +57,8 @@ internal sealed class MapText
             $"""<?xml version="1.0"?><osm version="0.6">{_nodes}{_rest}</osm>""")),
         isBrazil: true,
         Report,
-        tiles: tiles is null ? null : new DirectoryInfo(tiles));
+        tiles: tiles is null ? null : new DirectoryInfo(tiles),
+        keepsSeasonal: KeepsSeasonal);
 
     public static PlaceId Id(long node) =>
         PlaceId.Parse(string.Create(CultureInfo.InvariantCulture, $"osm-{node}"));
