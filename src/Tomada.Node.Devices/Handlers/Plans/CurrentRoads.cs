@@ -1,14 +1,21 @@
 using System.Diagnostics.CodeAnalysis;
+using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Common;
+using Tomada.Primitives;
 using Tomada.Routing;
 using static System.Diagnostics.CodeAnalysis.DynamicallyAccessedMemberTypes;
 
 namespace Tomada.Node.Handlers.Plans;
 
 /// <summary>The node's road graph, which an import replaces while the node runs.</summary>
-public sealed class CurrentRoads(RoadGraph graph)
+/// <param name="graph">The roads.</param>
+/// <param name="damage">Why the road file cannot be read. The graph then only fills the map, and
+/// nothing is planned on it.</param>
+public sealed class CurrentRoads(RoadGraph graph, string? damage = null)
 {
     private volatile LocationRoads _locations = new(graph);
+    private volatile string? _damage = damage;
 
     internal event Action? Replaced;
 
@@ -16,13 +23,36 @@ public sealed class CurrentRoads(RoadGraph graph)
 
     public LocationRoads Locations => _locations;
 
-    public bool Reaches(PutLocation location) => _locations.WayTo(location) is not null;
+    public bool IsDamaged => _damage is not null;
+
+    public bool Reaches(PutLocation location) =>
+        !IsDamaged && _locations.WayTo(location) is not null;
 
     /// <summary>Requests that have begun finish on the previous graph.</summary>
     public void Replace(RoadGraph next)
     {
         _locations = new(next);
         Replaced?.Invoke();
+        _damage = null;
+    }
+
+    /// <summary>Returns the rejection of a request that needs the roads, or null.</summary>
+    internal Reply? RejectIfDamaged(MessageId re) => IsDamaged
+        ? Reply.Refused(
+            re, ReplyCode.Unavailable,
+            "this node's road map is damaged, so it cannot plan journeys until its operator "
+            + "imports the map again")
+        : null;
+
+    internal IEnumerable<HealthFinding> CheckHealth()
+    {
+        if (_damage is { } why)
+        {
+            yield return new HealthFinding(
+                HealthCodes.PlannerLimit, RoadGraphFile.Name,
+                $"This node plans no trips, because it cannot read its road map: {why}. Upload the "
+                + "map in the staff app, or replace the file and restart the node.");
+        }
     }
 }
 

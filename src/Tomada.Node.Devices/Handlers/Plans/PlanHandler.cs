@@ -95,6 +95,11 @@ internal sealed partial class PlanHandler(
                 re, ReplyCode.Unavailable, "this node has no road map, so it cannot plan journeys");
         }
 
+        if (roads!.RejectIfDamaged(re) is { } damaged)
+        {
+            return damaged;
+        }
+
         if (Interlocked.Increment(ref _running) > HandlerLimits.PlansAtOnce)
         {
             Interlocked.Decrement(ref _running);

@@ -20,7 +20,10 @@ internal sealed class PublicPlanner(
 
     public IEnumerable<HealthFinding> CheckHealth() => _planning.Built?.CheckHealth() ?? [];
 
-    public Reply Plan(PlanRequest request) => _planning.Value.Plan(
+    public Reply Plan(PlanRequest request) =>
+        roads.RejectIfDamaged(default) ?? PlanOnRoads(request);
+
+    private Reply PlanOnRoads(PlanRequest request) => _planning.Value.Plan(
         new MessageId(Guid.CreateVersion7()),
         request,
         new PlanWorld(

@@ -91,7 +91,7 @@ internal sealed class MapSetupEndpoints(
         };
         return new(
             kind, background.IsConfigured, map.TileUrl, map.Attribution, background.FileProblem,
-            uploads.HasRoads ? _area.Value : null, upload);
+            uploads.HasRoads && !roads.IsDamaged ? _area.Value : null, upload);
     }
 
     private async Task<MapSetupAnswer> ChooseAsync(

@@ -11,8 +11,8 @@ namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Holds the roads and the map's background, and lets staff replace them.</summary>
 internal sealed class MapFeature(
-    NodeSettings settings, CurrentRoads roads, Supervisor tasks, ILogger<MapUploads> logger)
-    : NodeFeature<MapUploads>
+    NodeSettings settings, CurrentRoads roads, Supervisor tasks, HealthSources health,
+    ILogger<MapUploads> logger) : NodeFeature<MapUploads>
 {
     public static IServiceCollection Register(IServiceCollection services) => services
         .AddFeature<MapFeature, MapUploads>()
@@ -39,7 +39,8 @@ internal sealed class MapFeature(
         }
         catch (UserException unreadable)
         {
-            throw new DataDirectoryException(unreadable.Message);
+            // Voting and charging need no map, so the node starts without it.
+            return new(RegionData.BuildRoads(), unreadable.Message.TrimEnd('.'));
         }
     }
 
@@ -47,6 +48,7 @@ internal sealed class MapFeature(
     {
         MapUploads uploads = new(settings.DataDirectory, roads, tasks.Clock, logger);
         uploads.Start(tasks);
+        health.Add(roads.CheckHealth);
         return Task.FromResult(uploads);
     }
 

@@ -35,6 +35,7 @@ internal sealed partial class FollowerApiFeature(
             OutlookExchange outlooks = follow.Chain.Outlooks;
             CurrentRoads roads = MapFeature.LoadRoads(options.DataDirectory);
             PublicPlanner planner = new(follow.Client, outlooks, roads);
+            health.Add(roads.CheckHealth);
             health.Add(planner.CheckHealth);
             PublicApiHost api = Own(await PublicApiHost.StartAsync(
                 listen, follow.Client, store, follow.Chain.Log, metrics, clock, logger,

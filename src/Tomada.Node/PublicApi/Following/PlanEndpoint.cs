@@ -28,6 +28,12 @@ internal sealed class PlanEndpoint(Func<PlanRequest, Reply>? plan, bool rests, T
     {
         _ = new ApiQuery(context);
         Reply reply = await RunAsync(context, await ReadAsync(context));
+        if (reply.Code == ReplyCode.Unavailable)
+        {
+            throw new ApiProblemException(new(
+                StatusCodes.Status503ServiceUnavailable, "damaged", $"No plan: {reply.Why}."));
+        }
+
         if (reply.Body is not { } plans || !reply.Ok)
         {
             throw new ApiProblemException(reply.Code == ReplyCode.Invalid

@@ -153,6 +153,39 @@ public sealed class MapSetupTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_damaged_road_file_stops_only_the_planner_until_the_next_import()
+    {
+        await StartAsync();
+        await _node.StopAsync();
+        await File.WriteAllBytesAsync(
+            Path.Combine(_node.Data, RoadGraphFile.Name),
+            RoadGraphFile.Write(RegionData.BuildRoads())[..^100], Stop);
+        await _network.StartAsync(Stop);
+
+        using StringContent journey = new(Journey);
+        using HttpResponseMessage plan = await _http.PostAsync($"{Public}/v1/plans", journey, Stop);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, plan.StatusCode);
+        Assert.Contains(
+            "road map is damaged", await plan.Content.ReadAsStringAsync(Stop),
+            StringComparison.Ordinal);
+        await UntilNoticeAsync(isShown: true);
+
+        await PostAsync("roads", Town);
+        await UntilAsync("DONE");
+        Assert.Equal((true, true, true), await UsesTownAsync());
+        await UntilNoticeAsync(isShown: false);
+
+        Task UntilNoticeAsync(bool isShown) => Eventually.UntilAsync(
+            async () =>
+            {
+                Task<string> health = _http.GetStringAsync($"{Staff}/control/v1/health", Stop);
+                await _network.TickDuringAsync(health);
+                return await health;
+            },
+            health => health.Contains("cannot read its road", StringComparison.Ordinal) == isShown);
+    }
+
+    [Fact]
     public async Task An_extract_that_needs_too_much_memory_changes_nothing()
     {
         string extract = Path.Combine(_network.Folder, "extract.osm");
