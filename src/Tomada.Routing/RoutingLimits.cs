@@ -163,7 +163,21 @@ public static class RoutingLimits
     /// <summary>Longest planned window. An EVSE that needs a longer one is not used.</summary>
     public static TimeSpan WindowMax { get; } = TimeSpan.FromHours(12);
 
-    /// <summary>Charge kept above the reserve on each arrival, as a share of the battery.</summary>
+    /// <summary>The driver's top speed if the request names none.</summary>
+    public const int DefaultTopSpeedKmh = 130;
+
+    /// <summary>Lowest top speed that is advised when no plan exists.</summary>
+    public const int AdvisedSpeedMinKmh = 60;
+
+    /// <summary>
+    /// Energy that a plan adds to every drive, because real cars can use more than their model.
+    /// </summary>
+    public const int EnergyMarginPermille = 100;
+
+    /// <summary>
+    /// Charge that a stop adds beyond the next drive's need, as a share of the battery. Without
+    /// it, a plan could stop for a few Wh, and a rounded battery level would miss the reserve.
+    /// </summary>
     public const int MarginPermille = 20;
 
     /// <summary>

@@ -111,6 +111,7 @@ internal static class NaiveDrives
                     car,
                     roads.LengthM(edge),
                     speedKmh,
+                    Math.Min(roads.Row(edge).LimitKmh, 120),
                     roads.Traits(edge),
                     roads.Slope(edge));
                 int target = roads.Target(edge);

@@ -86,7 +86,8 @@ internal static class PlannerBench
             throw UserException.Failed(why);
         }
 
-        (double tableMs, double tableCpuMs) = Timed(() => planner.Prepare(PlannerWorlds.Car, 120));
+        (double tableMs, double tableCpuMs) =
+            Timed(() => planner.Prepare(PlannerWorlds.Car, RoutingLimits.DefaultTopSpeedKmh));
         results.Add(($"{world.Id} leg table", tableMs, 1_500, "ms"));
         results.Add(($"{world.Id} leg table, processor", tableCpuMs, null, "ms"));
         List<(double Ms, double CpuMs)> one = [];

@@ -73,7 +73,7 @@ internal static class CarsCommand
     private static Table List()
     {
         Table table = CarTables.New("id", "kWh", "range km", "DC kW", "10-80 %", "AC kW");
-        foreach (VehicleModel car in CarLibrary.All)
+        foreach (VehicleModel car in VehicleModels.All)
         {
             table.AddRow(
                 car.Id,

@@ -2,6 +2,7 @@ using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Devices;
 using Tomada.Primitives;
+using Tomada.Routing;
 
 namespace Tomada.Demo.Cars;
 
@@ -32,7 +33,7 @@ public static class CodePlug
         try
         {
             await new TypedPlug(cables, clock, progress).ChargeAsync(
-                presented, CarLibrary.All[0], StartSocPermille, energyWh, stop);
+                presented, VehicleModels.All[0], StartSocPermille, energyWh, stop);
         }
         catch (DriveFailedException failed)
         {

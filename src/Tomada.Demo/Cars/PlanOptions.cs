@@ -14,7 +14,7 @@ namespace Tomada.Demo.Cars;
 public sealed class PlanOptions
 {
     private readonly Option<string[]> _via =
-        Several("--via", "place", "Places to pass through, in order.");
+        Several("--via", "place", "Places to pass through, in order: names, IDs or LAT,LON.");
 
     private readonly Option<Timestamp?> _departure = new("--departure")
     {
@@ -69,6 +69,18 @@ public sealed class PlanOptions
     private readonly Option<int?> _temperature =
         new("--temperature") { Description = "Outside temperature in °C. Default: 20." };
 
+    private readonly Option<int?> _speed = new("--speed-max")
+    {
+        Description = "Your top speed in km/h, where the limit allows it. Default: 130.",
+    };
+
+    private readonly Option<int?> _battery = new("--battery")
+    {
+        HelpName = "kWh",
+        Description = "Usable battery size in kWh, such as 51.5. Default: that of the car model.",
+        CustomParser = result => OptionValue.Parse<int?>(result, text => BatteryWh(text)),
+    };
+
     private readonly Option<int?> _plans =
         new("--plans") { Description = "Number of plans to return, 1 to 5. Default: 3." };
 
@@ -77,7 +89,8 @@ public sealed class PlanOptions
         Option[] all =
         [
             _via, _departure, _reserve, _arrival, _most, _objective, _prefer, _avoid, _connectors,
-            _priceMax, _pricePerKwhMax, _currency, _wait, _payload, _temperature, _plans,
+            _priceMax, _pricePerKwhMax, _currency, _wait, _payload, _temperature, _speed, _battery,
+            _plans,
         ];
         foreach (Option each in all)
         {
@@ -113,8 +126,8 @@ public sealed class PlanOptions
             parsed.GetValue(_most),
             parsed.GetValue(_objective),
             Words(parsed, _avoid),
-            Words(parsed, _via) is { } vias
-                ? [.. vias.Select(each => new ViaBody(place(each)))]
+            parsed.GetValue(_via) is { Length: > 0 } vias
+                ? [.. vias.SelectMany(Places).Select(each => new ViaBody(place(each)))]
                 : null,
             parsed.GetValue(_arrival),
             Connectors: Words(parsed, _connectors),
@@ -124,7 +137,9 @@ public sealed class PlanOptions
             PayloadKg: parsed.GetValue(_payload),
             TemperatureC: parsed.GetValue(_temperature),
             PlansMax: parsed.GetValue(_plans),
-            WaitMaxMs: parsed.GetValue(_wait) * 60_000L);
+            WaitMaxMs: parsed.GetValue(_wait) * 60_000L,
+            SpeedMaxKmh: parsed.GetValue(_speed),
+            BatteryWh: parsed.GetValue(_battery));
 
     /// <summary>Creates an option for a battery level, such as 80 or 80%.</summary>
     public static Option<int?> Percent(string name, string what) => new(name)
@@ -162,6 +177,29 @@ public sealed class PlanOptions
         parsed.GetValue(option) is { Length: > 0 } words
             ? [.. words.SelectMany(each => each.Split(','))]
             : null;
+
+    /// <summary>Splits a list of places at its commas, except those inside LAT,LON.</summary>
+    private static IEnumerable<string> Places(string list)
+    {
+        string[] parts = list.Split(',');
+        for (int i = 0; i < parts.Length; i++)
+        {
+            bool isPosition = i + 1 < parts.Length && IsNumber(parts[i]) && IsNumber(parts[i + 1]);
+            yield return isPosition ? $"{parts[i]},{parts[++i]}" : parts[i];
+        }
+
+        static bool IsNumber(string text) =>
+            decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out _);
+    }
+
+    private static int BatteryWh(string text) =>
+        decimal.TryParse(
+            text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal kwh)
+        && kwh is >= 1 and <= RoutingLimits.BatteryMaxWh / 1_000
+            ? (int)(kwh * 1_000)
+            : throw new FormatException(
+                $"'{text}' is not a battery size. Use 1 to {RoutingLimits.BatteryMaxWh / 1_000} "
+                + "kWh, such as 51.5.");
 
     private Money? Price(ParseResult parsed, Option<decimal?> option, Currency usual)
     {

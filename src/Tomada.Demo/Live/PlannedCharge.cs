@@ -35,7 +35,7 @@ internal sealed record PlannedCharge(VehicleModel Vehicle, int ArrivalSocPermill
 
         JsonNode? model = Child(Child(Child(itinerary, "route"), "request"), "vehicle");
         JsonElement json = JsonElement.Parse(model?.ToJsonString() ?? "null");
-        return VehicleModel.Codec.TryReadJson(json, out VehicleModel? vehicle, out _)
+        return VehicleModels.TryRead(json, out VehicleModel? vehicle, out _)
             ? new(vehicle, from, vehicle.WhAt(to) - vehicle.WhAt(from))
             : null;
     }

@@ -24,8 +24,8 @@ public enum PlanObjective
 /// degrees.</param>
 /// <param name="To">The destination, in the same form.</param>
 /// <param name="StartSocPermille">State of charge at departure, 0 to 1000.</param>
-/// <param name="Vehicle">The car model: id, name, batteryWh, consumption, dcCurve, acPowerMaxW,
-/// connectors.</param>
+/// <param name="Vehicle">The ID of a built-in car model, which 'tomada cars' lists, or a whole
+/// model: id, name, batteryWh, consumption, dcCurve, acPowerMaxW, acPhases and connectors.</param>
 /// <param name="Departure">Ledger time; default: now.</param>
 /// <param name="ReserveSocPermille">Never below this; 0 to 900, default 100.</param>
 /// <param name="ChargeMaxPermille">Never charged above this; 100 to 1000, default 1000.</param>
@@ -188,7 +188,7 @@ public sealed record DriveBody(
 /// <param name="To">The place that it leads to.</param>
 /// <param name="Highway">Its sign or name.</param>
 /// <param name="LengthM">Metres.</param>
-/// <param name="SpeedKmh">As planned.</param>
+/// <param name="SpeedKmh">The planned average.</param>
 /// <param name="Toll">True where it costs a toll, which is in no price here.</param>
 /// <param name="Ferry">True where a ferry carries the car: the battery gives nothing.</param>
 /// <param name="RiseM">Metres gained in height, added up; absent: none, or nobody knows.</param>

@@ -15,11 +15,14 @@ internal sealed class Battery(VehicleModel vehicle, double energyWh)
 
     public int SocPermilleWith(double addedWh) => vehicle.SocPermille((long)(EnergyWh + addedWh));
 
-    /// <summary>Takes what a stretch of road needs; false when it is not there.</summary>
-    public bool TryDrive(EdgeBody road)
+    /// <summary>Returns what a road takes at its average speed, in mild weather.</summary>
+    public double UsualWh(EdgeBody road) => road.Ferry == true ? 0 : vehicle.EnergyWh(
+        road.LengthM, road.SpeedKmh, new Slope(road.RiseM ?? 0, road.FallM ?? 0));
+
+    /// <summary>Takes a multiple of a road's usual energy. False if the battery lacks it.</summary>
+    public bool TryDrive(EdgeBody road, double factor = 1)
     {
-        EnergyWh -= road.Ferry == true ? 0 : vehicle.EnergyWh(
-            road.LengthM, road.SpeedKmh, new Slope(road.RiseM ?? 0, road.FallM ?? 0));
+        EnergyWh -= factor * UsualWh(road);
         return EnergyWh >= 0;
     }
 

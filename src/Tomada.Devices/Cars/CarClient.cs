@@ -345,7 +345,7 @@ public sealed class CarClient : IAsyncDisposable
             {
                 at = trip.Plan!.Departure > at ? trip.Plan.Departure : at;
                 await Clock.WaitUntilAsync(at, ct).ConfigureAwait(false);
-                at = await _driving.RunAsync(drive, at, ct).ConfigureAwait(false);
+                at = await _driving.RunAsync(trip.Plan, drive, at, ct).ConfigureAwait(false);
             }
             else if (trip.NextCharge is { } leg)
             {

@@ -12,11 +12,16 @@ internal sealed class Driving(
 
     private string Name => options.Link.Address.Id;
 
-    /// <summary>Drives by the ledger clock; when it is there.</summary>
+    /// <summary>
+    /// Makes a plan's drive by the ledger clock, and returns the arrival. The car uses all the
+    /// planned energy, including the margin, so that it has room for what was reserved.
+    /// </summary>
     /// <exception cref="DriveFailedException">The battery ran out.</exception>
     public async Task<Timestamp> RunAsync(
-        DriveBody drive, Timestamp departed, CancellationToken ct)
+        PlanBody plan, DriveBody drive, Timestamp departed, CancellationToken ct)
     {
+        double usualWh = Math.Max(1, drive.Edges.Sum(battery.UsualWh));
+        double factor = Math.Max(1, PlannedWh(plan, plan.Drives.IndexOf(drive)) / usualWh);
         Timestamp at = departed;
         long remainingM = drive.LengthM;
         progress.Report(new CarEvent.Departed(Name, drive.From, drive.To, at));
@@ -25,7 +30,7 @@ internal sealed class Driving(
             at = at.Plus(TimeSpan.FromMilliseconds(edge.LengthM * 3600L / edge.SpeedKmh, 0));
             await link.Clock.WaitUntilAsync(at, ct).ConfigureAwait(false);
             remainingM -= edge.LengthM;
-            if (!battery.TryDrive(edge))
+            if (!battery.TryDrive(edge, factor))
             {
                 throw new DriveFailedException(
                     $"The battery ran out before {edge.To}. Set its level with 'soc' to continue.");
@@ -41,6 +46,20 @@ internal sealed class Driving(
         Place = drive.To;
         progress.Report(new CarEvent.Arrived(Name, drive.To, battery.SocPermille, at));
         return at;
+    }
+
+    private int PlannedWh(PlanBody plan, int drive)
+    {
+        if (drive == 0)
+        {
+            // A plan does not repeat the level at the start.
+            return (plan.DrivenWh ?? 0)
+                - Enumerable.Range(1, plan.Stops.Length).Sum(later => PlannedWh(plan, later));
+        }
+
+        int arrival = plan.Stops.ElementAtOrDefault(drive)?.ArrivalSocPermille
+            ?? plan.ArrivalSocPermille;
+        return options.Vehicle.WhAt(plan.Stops[drive - 1].DepartureSocPermille - arrival);
     }
 
     private long RangeM(int speedKmh) =>

@@ -5,7 +5,8 @@ namespace Tomada.Import.Osm;
 /// <summary>What is assumed of a road where its map says nothing.</summary>
 /// <param name="LimitBrKmh">Brazil: the limits of art. 61 of its traffic code, by class.</param>
 /// <param name="LimitKmh">Elsewhere: what most of Europe has.</param>
-/// <param name="TypicalPermille">Typical speed of a car, in permille of the limit.</param>
+/// <param name="TypicalPermille">Typical speed of a car, in permille of the limit. The planner
+/// reverses it in <see cref="Routing.RoadEdge.LimitKmh"/>.</param>
 internal readonly record struct RoadClass(int LimitBrKmh, int LimitKmh, int TypicalPermille);
 
 /// <summary>Roads that cars use, by the value of OSM's <c>highway</c>.</summary>

@@ -1,49 +1,57 @@
 namespace Tomada.Routing;
 
 /// <summary>
-/// What load and weather change: figures of ours, to the nearest band, so that cars that differ by
-/// nothing that matters share their drives. Rolling resistance grows with the weight, air
-/// resistance with the density of air, and the cabin is heated or cooled by the hour. What cold
-/// does to a battery and to its charging is not in it.
+/// Adds the load, the weather and a safety margin to a car's consumption. Load and temperature are
+/// rounded to bands, so that similar requests share their drives. docs/internals/data-sources.md
+/// compares the result with published figures.
 /// </summary>
 internal static class DrivingConditions
 {
     private const int PayloadBandKg = 50;
     private const int TemperatureBandC = 5;
 
-    /// <summary>Most cars of today weigh 1.5 to 2.3 t with their driver.</summary>
-    private const double CarKg = 1_900;
+    /// <summary>The rolling resistance of one kilogram, as in the built-in models.</summary>
+    private const double RollingWhPerKmPerKg = 0.027;
+
     private const int UsualC = 20;
     private const double KelvinAtZero = 273.15;
+
+    /// <summary>The share that tires, gears and battery lose for each degree of cold.</summary>
+    private const double ColdLossPerDegree = 0.004;
+
     private const int HeatingBelowC = 15;
     private const int CoolingAboveC = 25;
-    private const double HeatingWPerDegree = 90;
-    private const double CoolingWPerDegree = 70;
+    private const double CabinWPerDegree = 120;
 
-    /// <summary>The car as it drives under a query's load and at its temperature.</summary>
-    public static VehicleModel Of(TripQuery query)
+    /// <summary>Returns the car with which a query is planned.</summary>
+    public static VehicleModel Of(TripQuery query) =>
+        Of(query.Vehicle, query.PayloadKg, query.TemperatureC);
+
+    public static VehicleModel Of(VehicleModel car, int payloadKg = 0, int temperatureC = UsualC)
     {
-        int payloadKg = (query.PayloadKg + PayloadBandKg - 1) / PayloadBandKg * PayloadBandKg;
-        int temperatureC = TemperatureBandC
-            * (int)Math.Round((double)query.TemperatureC / TemperatureBandC);
-        if (payloadKg == 0 && temperatureC == UsualC)
+        int bandKg = (payloadKg + PayloadBandKg - 1) / PayloadBandKg * PayloadBandKg;
+        int bandC = TemperatureBandC * (int)Math.Round((double)temperatureC / TemperatureBandC);
+        return car with
         {
-            return query.Vehicle;
-        }
-
-        Consumption usual = query.Vehicle.Consumption;
-        double cabinW = (Math.Max(0, HeatingBelowC - temperatureC) * HeatingWPerDegree)
-            + (Math.Max(0, temperatureC - CoolingAboveC) * CoolingWPerDegree);
-        return query.Vehicle with
-        {
-            Consumption = usual with
-            {
-                RollingWhPerKm =
-                    (int)Math.Ceiling(usual.RollingWhPerKm * (CarKg + payloadKg) / CarKg),
-                AirWhPerKmAt100 = (int)Math.Ceiling(usual.AirWhPerKmAt100
-                    * (KelvinAtZero + UsualC) / (KelvinAtZero + temperatureC)),
-                AuxiliaryW = usual.AuxiliaryW + (int)cabinW,
-            },
+            Consumption =
+                Adjust(car.Consumption, bandKg, bandC, RoutingLimits.EnergyMarginPermille),
         };
+    }
+
+    public static Consumption Adjust(
+        Consumption usual, int payloadKg, int temperatureC, int marginPermille)
+    {
+        // Warm air is thinner, but the plan does not count on that.
+        int coldDegrees = Math.Max(0, UsualC - temperatureC);
+        double airDensity = (KelvinAtZero + UsualC) / (KelvinAtZero + UsualC - coldDegrees);
+        double coldLoss = 1 + (coldDegrees * ColdLossPerDegree);
+        int cabinDegrees =
+            Math.Max(0, Math.Max(HeatingBelowC - temperatureC, temperatureC - CoolingAboveC));
+        return new Consumption(
+            WithMargin((usual.RollingWhPerKm + (payloadKg * RollingWhPerKmPerKg)) * coldLoss),
+            WithMargin(usual.AirWhPerKmAt100 * airDensity * coldLoss),
+            WithMargin(usual.AuxiliaryW + (cabinDegrees * CabinWPerDegree)));
+
+        int WithMargin(double value) => (int)Math.Round(value * (1000 + marginPermille) / 1000);
     }
 }

@@ -7,6 +7,8 @@ namespace Tomada.Routing;
 /// </summary>
 internal sealed class NoPlanAdvice
 {
+    private const int SpeedStepKmh = 10;
+
     private static readonly TimeSpan s_longWait = TimeSpan.FromHours(24);
 
     private readonly TripQuery _query;
@@ -26,6 +28,7 @@ internal sealed class NoPlanAdvice
         PlanChange?[] changes =
         [
             advice.StartSoc(),
+            advice.Speed(),
             advice.ReserveSoc(),
             advice.ArrivalSoc(),
             advice.Wait(),
@@ -55,6 +58,21 @@ internal sealed class NoPlanAdvice
             1000,
             permille => _query with { StartSocPermille = permille });
         return least is { } found ? new PlanChange.StartSoc(found) : null;
+    }
+
+    /// <summary>Each speed needs a new table of drives, so only a few are tried.</summary>
+    private PlanChange.Speed? Speed()
+    {
+        const int Lowest = RoutingLimits.AdvisedSpeedMinKmh / SpeedStepKmh;
+        int asked = (_query.SpeedMaxKmh + SpeedStepKmh - 1) / SpeedStepKmh;
+        if (asked <= Lowest)
+        {
+            return null;
+        }
+
+        int? most = Halve(
+            asked, Lowest, steps => _query with { SpeedMaxKmh = steps * SpeedStepKmh });
+        return most is { } found ? new PlanChange.Speed(found * SpeedStepKmh) : null;
     }
 
     private PlanChange.ReserveSoc? ReserveSoc()

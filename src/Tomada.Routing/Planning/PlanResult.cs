@@ -59,6 +59,7 @@ public abstract record PlanChange
     public sealed override string ToString() => this switch
     {
         StartSoc change => $"start with {Percent(change.SocPermille)}",
+        Speed change => $"drive at most {change.SpeedMaxKmh} km/h",
         Wait change => $"be ready to wait {Math.Ceiling(change.Longest.TotalMinutes)} min",
         PriceCap change => $"pay up to {change.Price}",
         PricePerKwhCap change => $"pay up to {change.Price} a kWh",
@@ -75,6 +76,9 @@ public abstract record PlanChange
 
     /// <summary>Start with at least this state of charge, in permille.</summary>
     public sealed record StartSoc(int SocPermille) : PlanChange;
+
+    /// <summary>Drive no faster than this.</summary>
+    public sealed record Speed(int SpeedMaxKmh) : PlanChange;
 
     /// <summary>
     /// Be ready to wait this long at one stop; a shorter wait may do on a slower way.

@@ -139,8 +139,14 @@ public sealed class TripPlanner
                 [.. found.Ranked().Select(end => OtherStops.AddTo(
                     found.Journey, end, PlanReader.Read(found.Journey, end)))]);
 
-        // The searches for advice change neither the car nor its conditions.
-        BestPlan Search(TripQuery asked) => new(new Journey(asked, ways.Car, legs, sites, view));
+        // Of the searches for advice, only those at another speed need other drives.
+        BestPlan Search(TripQuery asked)
+        {
+            LegTable drives = asked.SpeedMaxKmh == query.SpeedMaxKmh
+                ? legs
+                : TableOf(ways with { SpeedMaxKmh = asked.SpeedMaxKmh }, ends, sites);
+            return new(new Journey(asked, ways.Car, drives, sites, view));
+        }
     }
 
     /// <summary>Checks the rest of a trip. Returns null, with the reason, if it cannot.</summary>
@@ -175,7 +181,7 @@ public sealed class TripPlanner
 
     /// <summary>Does now what the first plan for a car would have to do once.</summary>
     public void Prepare(VehicleModel car, int speedMaxKmh) =>
-        TableOf(new AccessWays(_roads, car, speedMaxKmh), [], []);
+        TableOf(new AccessWays(_roads, DrivingConditions.Of(car), speedMaxKmh), [], []);
 
     private static IEnumerable<Spot> SpotsOf(PlacedSite[] sites) =>
         sites.Select(site => site.Spot).Distinct();

@@ -119,6 +119,6 @@ public sealed record TripQuery
     /// </summary>
     public Money? PricePerKwhMax { get; init; }
 
-    /// <summary>The driver's own speed limit in km/h: 20 to 150, default 120.</summary>
-    public int SpeedMaxKmh { get; init; } = RoadHierarchy.SpeedKmh;
+    /// <summary>The driver's top speed in km/h: 20 to 150, default 130.</summary>
+    public int SpeedMaxKmh { get; init; } = RoutingLimits.DefaultTopSpeedKmh;
 }

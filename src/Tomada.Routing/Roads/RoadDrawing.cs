@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Tomada.Routing;
 
-/// <summary>How prominently a map draws a road. Graph files store the numbers.</summary>
+/// <summary>The class of a road. Graph files store the numbers.</summary>
 public enum RoadKind
 {
     /// <summary>A motorway or trunk road.</summary>
@@ -72,7 +72,7 @@ public sealed record Town(string Name, GeoPoint At, int Population)
     }
 }
 
-/// <summary>The data that only a map needs. It never changes a plan.</summary>
+/// <summary>The shapes and classes of roads, and the towns of a map.</summary>
 /// <param name="Shapes">In ascending order of their keys. A section without one is straight.
 /// </param>
 /// <param name="Towns">The named places of the imported map.</param>

@@ -51,9 +51,31 @@ public readonly record struct RoadEdge
     /// <summary>Whether a car cannot leave it midway: a motorway, ramp, tunnel or ferry.</summary>
     public bool IsThroughOnly => _road >> 30 != 0;
 
+    /// <summary>
+    /// The speed limit, which graph files do not store. The import makes the typical speed a share
+    /// of it by class, so this is the lowest multiple of 10 km/h that the class's share allows.
+    /// </summary>
+    public int LimitKmh
+    {
+        get
+        {
+            int typicalPercent = Kind switch
+            {
+                RoadKind.Highway => IsThroughOnly ? 95 : 90,
+                RoadKind.Primary => 85,
+                _ => 80,
+            };
+
+            // The typical speed may have been rounded up.
+            int tens = (((SpeedKmh - 1) * 10) + typicalPercent - 1) / typicalPercent;
+            return 10 * tens;
+        }
+    }
+
     internal long TimeMs(int speedMaxKmh) =>
         RouteEdge.DrivingMs(LengthM, Math.Min(SpeedKmh, speedMaxKmh));
 
-    internal long MilliWh(VehicleModel car, int speedMaxKmh) =>
-        RouteEdge.DrivingMilliWh(car, LengthM, Math.Min(SpeedKmh, speedMaxKmh), Traits, Slope);
+    internal long MilliWh(VehicleModel car, int speedMaxKmh) => RouteEdge.DrivingMilliWh(
+        car, LengthM, Math.Min(SpeedKmh, speedMaxKmh), Math.Min(LimitKmh, speedMaxKmh), Traits,
+        Slope);
 }

@@ -216,6 +216,7 @@ public sealed class RoadGraph
             row.Traits,
             row.Slope)
         {
+            TopSpeedKmh = Math.Min(row.LimitKmh, speedMaxKmh),
             Course = new EdgeCourse(from, edge, 0, row.LengthM),
         };
     }

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Tomada.Routing;
 
-/// <summary>One road as it is driven: its direction and the speed that was planned.</summary>
+/// <summary>One road as it is driven: its direction and the planned average speed.</summary>
 public sealed record RouteEdge(
     PlaceId From,
     PlaceId To,
@@ -12,6 +12,9 @@ public sealed record RouteEdge(
     RoadTraits Traits = RoadTraits.None,
     Slope Slope = default)
 {
+    /// <summary>The road's limit, or the driver's top speed if that is lower.</summary>
+    public int TopSpeedKmh { get; init; } = SpeedKmh;
+
     /// <summary>Where it runs on the map.</summary>
     internal EdgeCourse Course { get; init; }
 
@@ -23,17 +26,26 @@ public sealed record RouteEdge(
 
     /// <summary>
     /// Battery energy in whole thousandths of a Wh, so that a sum does not depend on its order.
+    /// It suffices at any speed from the average to the top. The top speed usually takes the most,
+    /// but not in a slow street with the heating on.
     /// </summary>
     internal static long DrivingMilliWh(
-        VehicleModel vehicle, int lengthM, int speedKmh, RoadTraits traits, Slope slope) =>
-        (long)Math.Round(1_000 * DrivingWh(vehicle, lengthM, speedKmh, traits, slope));
+        VehicleModel vehicle, int lengthM, int speedKmh, int topSpeedKmh, RoadTraits traits,
+        Slope slope)
+    {
+        if (traits.HasFlag(RoadTraits.Ferry))
+        {
+            return 0;
+        }
+
+        double wh = Math.Max(
+            vehicle.EnergyWh(lengthM, speedKmh, slope),
+            vehicle.EnergyWh(lengthM, topSpeedKmh, slope));
+        return (long)Math.Round(1_000 * wh);
+    }
 
     internal long MilliWh(VehicleModel vehicle) =>
-        DrivingMilliWh(vehicle, LengthM, SpeedKmh, Traits, Slope);
-
-    private static double DrivingWh(
-        VehicleModel vehicle, int lengthM, int speedKmh, RoadTraits traits, Slope slope) =>
-        traits.HasFlag(RoadTraits.Ferry) ? 0 : vehicle.EnergyWh(lengthM, speedKmh, slope);
+        DrivingMilliWh(vehicle, LengthM, SpeedKmh, TopSpeedKmh, Traits, Slope);
 
     internal static long DrivingMs(int lengthM, int speedKmh) =>
         ((lengthM * 3600L) + speedKmh - 1) / speedKmh;

@@ -9,6 +9,9 @@ namespace Tomada.Routing;
 /// </summary>
 internal sealed class ChargingCurve
 {
+    /// <summary>32 A at 230 V. On-board chargers up to this power mostly have one phase.</summary>
+    private const int OnePhaseMaxW = 7_400;
+
     private readonly ImmutableArray<(double Wh, double W)> _points;
 
     public ChargingCurve(VehicleModel car, PowerType type, int connectorPowerMaxW)
@@ -16,7 +19,7 @@ internal sealed class ChargingCurve
         _points = type switch
         {
             PowerType.Dc => CapDc(car, connectorPowerMaxW),
-            _ => Flat(car.BatteryWh, Ac(car.AcPowerMaxW, type, connectorPowerMaxW)),
+            _ => Flat(car.BatteryWh, Ac(car, type, connectorPowerMaxW)),
         };
         StrongestW = _points.Max(point => point.W);
     }
@@ -65,17 +68,22 @@ internal sealed class ChargingCurve
             : energyWh / (endW - startW) * Math.Log(endW / startW);
     }
 
-    private static double Ac(int carPowerMaxW, PowerType type, int connectorPowerMaxW)
+    /// <summary>Each phase that both have carries the lower of their powers per phase.</summary>
+    private static double Ac(VehicleModel car, PowerType type, int connectorPowerMaxW)
     {
-        // A three-phase on-board charger takes a third of its power from each phase. To the car,
-        // split phase is one phase.
-        int carW = type switch
+        int carPhases = car.AcPhases ?? (car.AcPowerMaxW <= OnePhaseMaxW ? 1 : 3);
+
+        // To the car, split phase is one phase.
+        int connectorPhases = type switch
         {
-            PowerType.Ac3Phase => carPowerMaxW,
-            PowerType.Ac2Phase => carPowerMaxW * 2 / 3,
-            _ => carPowerMaxW / 3,
+            PowerType.Ac3Phase => 3,
+            PowerType.Ac2Phase => 2,
+            _ => 1,
         };
-        return Math.Min(carW, connectorPowerMaxW);
+        int phases = Math.Min(carPhases, connectorPhases);
+        return Math.Min(
+            (double)car.AcPowerMaxW * phases / carPhases,
+            (double)connectorPowerMaxW * phases / connectorPhases);
     }
 
     private static ImmutableArray<(double Wh, double W)> Flat(int batteryWh, double powerW) =>

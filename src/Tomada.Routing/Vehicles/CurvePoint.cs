@@ -8,9 +8,11 @@ namespace Tomada.Routing;
 /// <param name="PowerW">Strongest power there, in W; at least 1000.</param>
 public sealed record CurvePoint(int SocPermille, int PowerW)
 {
+    internal const int PowerMinW = 1_000;
+
     public static Codec<CurvePoint> Codec { get; } = RecordCodec<CurvePoint>.Part()
         .Field(1, "socPermille", point => point.SocPermille, Codecs.Int(0, 1000))
-        .Field(2, "powerW", point => point.PowerW, Codecs.Int(1_000, RoutingLimits.PowerMaxW));
+        .Field(2, "powerW", point => point.PowerW, Codecs.Int(PowerMinW, RoutingLimits.PowerMaxW));
 
     /// <summary>
     /// A whole curve: ascending, its first point at 0 and its last at 1000 permille.

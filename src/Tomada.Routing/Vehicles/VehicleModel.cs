@@ -16,9 +16,11 @@ namespace Tomada.Routing;
 /// <param name="Consumption">What driving takes.</param>
 /// <param name="DcCurve">Strongest DC power by state of charge, ascending, from 0 to 1000
 /// permille.</param>
-/// <param name="AcPowerMaxW">What the on-board charger takes on three phases, in W.</param>
+/// <param name="AcPowerMaxW">What the on-board charger takes on all its phases, in W.</param>
 /// <param name="Connectors">The plugs that fit the car's inlet.</param>
 /// <param name="Source">Where its figures come from, for people; null when nobody says.</param>
+/// <param name="AcPhases">The phases of the on-board charger, 1 to 3. Default: one up to 7,400 W,
+/// and three above.</param>
 public sealed record VehicleModel(
     string Id,
     string Name,
@@ -27,7 +29,8 @@ public sealed record VehicleModel(
     ImmutableArray<CurvePoint> DcCurve,
     int AcPowerMaxW,
     ImmutableArray<ConnectorStandard> Connectors,
-    string? Source = null)
+    string? Source = null,
+    int? AcPhases = null)
 {
     public static Codec<VehicleModel> Codec { get; } = RecordCodec<VehicleModel>.Part()
         .Field(1, "id", car => car.Id, Codecs.Text(1, IdRules.NameMax))
@@ -41,7 +44,22 @@ public sealed record VehicleModel(
             "connectors",
             car => car.Connectors,
             Codecs.List(ConnectorStandards.Codec, 1, RoutingLimits.ConnectorsPerEvseMax))
-        .Optional(8, "source", car => car.Source, Codecs.Text(1, 300));
+        .Optional(8, "source", car => car.Source, Codecs.Text(1, 300))
+        .OptionalValue(9, "acPhases", car => car.AcPhases, Codecs.Int(1, 3));
+
+    /// <summary>
+    /// Returns this model with another battery. A smaller or aged one takes as long to charge as
+    /// the model's, and a larger one gets no more power.
+    /// </summary>
+    public VehicleModel WithBattery(int batteryWh) => this with
+    {
+        BatteryWh = batteryWh,
+        DcCurve = [.. DcCurve.Select(point => point with
+        {
+            PowerW = (int)Math.Clamp(
+                (long)point.PowerW * batteryWh / BatteryWh, CurvePoint.PowerMinW, point.PowerW),
+        })],
+    };
 
     /// <summary>Battery energy, in Wh, to drive so many metres at a steady speed in km/h.</summary>
     public double EnergyWh(double lengthM, double speedKmh, Slope slope = default) =>

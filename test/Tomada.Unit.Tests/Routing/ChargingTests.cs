@@ -44,10 +44,10 @@ public class ChargingTests
     [Fact]
     public void Alternating_current_is_bound_by_the_weaker_of_car_and_plug()
     {
-        VehicleModel car = DemoRegion.Car;
+        VehicleModel car = DemoRegion.Car with { AcPhases = 3 };
         Assert.Equal(7_000, car.ChargingPowerW(10_000, PowerType.Ac3Phase, 22_000));
         Assert.Equal(3_700, car.ChargingPowerW(10_000, PowerType.Ac3Phase, 3_700));
-        Assert.Equal(2_333, car.ChargingPowerW(10_000, PowerType.Ac1Phase, 22_000));
+        Assert.Equal(2_333, car.ChargingPowerW(10_000, PowerType.Ac1Phase, 22_000), 0.5);
         Assert.Equal(2, car.ChargingTime(0, 14_000, PowerType.Ac3Phase, 22_000).TotalHours, 1e-6);
     }
 
@@ -71,7 +71,8 @@ public class ChargingTests
     public void A_path_takes_the_energy_of_its_edges()
     {
         RoutePath path = DemoRegion.Graph.FastestPath(DemoRegion.Query.From, DemoRegion.Query.To)!;
-        double sum = path.Edges.Sum(edge => DemoRegion.Car.EnergyWh(edge.LengthM, edge.SpeedKmh));
+        double sum =
+            path.Edges.Sum(edge => DemoRegion.Car.EnergyWh(edge.LengthM, edge.TopSpeedKmh));
         Assert.InRange(path.EnergyWh(DemoRegion.Car), sum, sum + 1);
     }
 }

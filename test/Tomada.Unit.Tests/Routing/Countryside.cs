@@ -59,6 +59,7 @@ internal sealed class Countryside
             Vias = _random.Next(4) == 0 ? [new(via.Place, TimeSpan.FromHours(1), via)] : [],
             ReserveSocPermille = _random.Next(150),
             GapPermille = 5,
+            SpeedMaxKmh = RoutingLimits.DefaultTopSpeedKmh,
         };
     }
 

@@ -135,7 +135,7 @@ public class ExhaustiveTests
 
     private sealed class Recursion(World world, int gridPermille, BusyWindows? busy = null)
     {
-        private readonly VehicleModel _car = world.Query.Vehicle;
+        private readonly VehicleModel _car = DrivingConditions.Of(world.Query);
         private readonly int _reserveWh = world.Query.Vehicle.WhAt(world.Query.ReserveSocPermille);
         private readonly int _marginWh = world.Query.Vehicle.WhAt(RoutingLimits.MarginPermille);
         private readonly Dictionary<(PlaceId, PlaceId), RoutePath?> _paths = [];

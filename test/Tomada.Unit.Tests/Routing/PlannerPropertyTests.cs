@@ -168,7 +168,7 @@ public class PlannerPropertyTests
 
     private static void RequireRules(World world, TripPlan plan, TimeWindow[] busy)
     {
-        VehicleModel car = world.Query.Vehicle;
+        VehicleModel car = DrivingConditions.Of(world.Query);
         int reserveWh = car.WhAt(world.Query.ReserveSocPermille);
         Assert.Equal(plan.Stops.Length + 1, plan.Legs.Length);
         Timestamp at = plan.Departure;

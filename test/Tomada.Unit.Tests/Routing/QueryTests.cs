@@ -191,7 +191,7 @@ public class QueryTests
     [Fact]
     public void Load_cold_and_heat_take_more_energy()
     {
-        World world = Row(Site(0, 1, 60));
+        World world = Row(Site(0, 1, 60), Site(1, 2, 60));
         TripQuery query = Worlds.Query(3, 1000);
         int usual = Best(world, query)!.DrivenWh;
         Assert.True(Best(world, query with { PayloadKg = 400 })!.DrivenWh > usual);
@@ -256,7 +256,7 @@ public class QueryTests
         Plan(query with { StartSocPermille = 900, TemperatureC = 21 }, world.Sites);
         Plan(query with { Vehicle = query.Vehicle with { Id = "twin" } }, world.Sites);
         Assert.Equal(1, legs.Made);
-        Plan(query with { TemperatureC = 0 }, world.Sites);
+        Plan(query with { TemperatureC = 10 }, world.Sites);
         Assert.Equal(2, legs.Made);
         Plan(query, world.Sites.Add(Site(3, 2, 60)));
         Assert.Equal(3, legs.Made);

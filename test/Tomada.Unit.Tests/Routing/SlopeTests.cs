@@ -106,7 +106,7 @@ public class SlopeTests
         World world = new(
             roads,
             [Worlds.Site(0, 1, ConnectorStandard.Iec62196T2Combo, 60_000)],
-            Worlds.Query(2, 750));
+            Worlds.Query(2, 750) with { SpeedMaxKmh = 80 });
         PlanResult.Found found = Assert.IsType<PlanResult.Found>(
             world.Planner().Plan(world.Query, Worlds.AllFree, Worlds.PriceOf));
         Assert.Equal(stops, found.Best.Stops.Length);

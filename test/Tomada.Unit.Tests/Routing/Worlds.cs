@@ -27,11 +27,12 @@ internal static class Worlds
 {
     public static Timestamp Start { get; } = Timestamp.Parse("2026-11-23T09:00:00Z");
 
+    /// <summary>With a plan's margin, its consumption is 50, 90 and 1,000.</summary>
     public static VehicleModel Car { get; } = new(
         "small",
         "Small car",
         30_000,
-        new Consumption(50, 90, 1_000),
+        new Consumption(45, 82, 909),
         [new(0, 40_000), new(400, 50_000), new(800, 25_000), new(1000, 5_000)],
         7_000,
         [ConnectorStandard.Iec62196T2, ConnectorStandard.Iec62196T2Combo]);
@@ -93,6 +94,7 @@ internal static class Worlds
         Vehicle = Car,
         StartSocPermille = startSocPermille,
         GapPermille = 0,
+        SpeedMaxKmh = 90,
     };
 
     private static Gen<World> Make(Gen<int> speed, Gen<int> count, Gen<int> height) =>
@@ -127,7 +129,7 @@ internal static class Worlds
                 .. sites.Select((site, i) =>
                     Site(i, site.Item1, Standard(site.Item2), site.Item3 * 1000)),
             ],
-            Query(places - 1, soc));
+            Query(places - 1, soc) with { SpeedMaxKmh = RoutingLimits.DefaultTopSpeedKmh });
 
     private static Slope Between(int fromM, int toM) =>
         new(Math.Max(0, toM - fromM), Math.Max(0, fromM - toM));

@@ -33,6 +33,7 @@ internal static class NoPlanBodies
         PlanChange.StartSoc soc => body with { StartSocPermille = soc.SocPermille },
         PlanChange.ReserveSoc soc => body with { ReserveSocPermille = soc.SocPermille },
         PlanChange.ArrivalSoc soc => body with { ArrivalSocPermille = soc.SocPermille },
+        PlanChange.Speed speed => body with { SpeedMaxKmh = speed.SpeedMaxKmh },
         PlanChange.Wait wait => body with { WaitMaxMs = (long)wait.Longest.TotalMilliseconds },
         PlanChange.PriceCap cap => body with { PriceMax = cap.Price },
         PlanChange.PricePerKwhCap cap => body with { PricePerKwhMax = cap.Price },

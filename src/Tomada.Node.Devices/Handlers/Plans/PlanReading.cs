@@ -24,8 +24,7 @@ public static class PlanReading
         [NotNullWhen(false)] out string? why)
     {
         query = null;
-        if (!VehicleModel.Codec.TryReadJson(
-            request.Vehicle, out VehicleModel? vehicle, out string? wrong))
+        if (!VehicleModels.TryRead(request.Vehicle, out VehicleModel? vehicle, out string? wrong))
         {
             why = $"body.vehicle: {wrong}";
             return false;
@@ -72,7 +71,8 @@ public static class PlanReading
             Vias = [.. (request.Via ?? []).Select(via => new ViaPlace(
                 Place("via", via.Place), TimeSpan.FromMilliseconds(via.StayMs ?? 0, 0)))],
             Departure = request.Departure is { } at && at > now ? at : now,
-            Vehicle = vehicle,
+            Vehicle = request.BatteryWh is { } wh ? vehicle.WithBattery(wh) : vehicle,
+            SpeedMaxKmh = request.SpeedMaxKmh ?? RoutingLimits.DefaultTopSpeedKmh,
             PayloadKg = request.PayloadKg ?? 0,
             TemperatureC = request.TemperatureC ?? 20,
             StartSocPermille = request.StartSocPermille,

@@ -47,10 +47,10 @@ public partial class CarLibraryTests
     [Fact]
     public void Every_model_is_named_once_and_says_what_its_figures_rest_on()
     {
-        Assert.True(CarLibrary.All.Length >= 25, $"{CarLibrary.All.Length} models");
-        Assert.Distinct(CarLibrary.All.Select(each => each.Id));
-        Assert.All(CarLibrary.All, each => Assert.True(IdRules.IsName(each.Id), each.Id));
-        Assert.All(CarLibrary.All, each => Assert.Contains(
+        Assert.True(VehicleModels.All.Length >= 25, $"{VehicleModels.All.Length} models");
+        Assert.Distinct(VehicleModels.All.Select(each => each.Id));
+        Assert.All(VehicleModels.All, each => Assert.True(IdRules.IsName(each.Id), each.Id));
+        Assert.All(VehicleModels.All, each => Assert.Contains(
             "our estimate", each.Source, StringComparison.Ordinal));
     }
 
@@ -61,7 +61,7 @@ public partial class CarLibraryTests
     public void Battery_and_power_are_what_the_source_says(string unit)
     {
         (VehicleModel Car, int Said)[] told = [..
-            from car in CarLibrary.All
+            from car in VehicleModels.All
             let said = Regex.Match(car.Source!, $@"([\d.]+) {unit}")
             where said.Success
             select (car, (int)(1_000 * decimal.Parse(
@@ -80,7 +80,7 @@ public partial class CarLibraryTests
     [Fact]
     public void A_charge_takes_as_long_as_the_source_says_where_it_says_so()
     {
-        (VehicleModel Car, Match Said)[] told = [.. CarLibrary.All
+        (VehicleModel Car, Match Said)[] told = [.. VehicleModels.All
             .Select(each => (each, Charge().Match(each.Source!)))
             .Where(each => each.Item2.Success)];
         Assert.True(told.Length >= 26, $"{told.Length} sources say it");
@@ -101,7 +101,7 @@ public partial class CarLibraryTests
     /// </summary>
     [Fact]
     public void Highway_consumption_is_that_of_cars() => Assert.All(
-        CarLibrary.All, each => Assert.InRange(each.EnergyWh(1_000, 110), 140, 220));
+        VehicleModels.All, each => Assert.InRange(each.EnergyWh(1_000, 110), 140, 220));
 
     [Fact]
     public void Batteries_and_charging_power_are_those_of_a_public_list()
@@ -116,7 +116,7 @@ public partial class CarLibraryTests
                 each.GetProperty("variant").GetString()));
         foreach ((string id, string model, string variant) in s_listed)
         {
-            VehicleModel car = CarLibrary.All.Single(each => each.Id == id);
+            VehicleModel car = VehicleModels.All.Single(each => each.Id == id);
             Assert.True(
                 cars[(model, variant)].Any(each => IsAlike(car, each)),
                 $"{id} is unlike {string.Join("; ", cars[(model, variant)])}");

@@ -102,8 +102,8 @@ public sealed class HeightTests : IDisposable
             .Way(10, [.. Enumerable.Range(1, 201).Select(node => (long)node)], "highway=trunk")
             .Import(_folder);
         RoutePath path = graph.FastestPath(MapText.Id(1), MapText.Id(201))!;
-        VehicleModel car = Tomada.Demo.Cars.CarLibrary.All[0];
-        double levelWh = path.Edges.Sum(edge => car.EnergyWh(edge.LengthM, edge.SpeedKmh));
+        VehicleModel car = VehicleModels.All[0];
+        double levelWh = path.Edges.Sum(edge => car.EnergyWh(edge.LengthM, edge.TopSpeedKmh));
         Assert.InRange(path.Edges.Sum(edge => edge.Slope.RiseM), 1, 22 * 10);
         Assert.InRange(path.EnergyWh(car), levelWh * 0.99, levelWh * 1.01);
     }
