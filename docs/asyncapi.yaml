@@ -2721,6 +2721,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     ack-reserve:
@@ -2807,6 +2809,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     ack-release:
@@ -2893,6 +2897,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     ack-resend:
@@ -2979,6 +2985,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     ack-start:
@@ -3065,6 +3073,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     ack-stop:
@@ -3151,6 +3161,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     ack-availability:
@@ -3237,6 +3249,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-boot:
@@ -3381,6 +3395,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-enroll:
@@ -3487,6 +3503,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-plan:
@@ -3505,7 +3523,72 @@ components:
           minimum: 0
           maximum: 1000
         vehicle:
-          type: "object"
+          oneOf:
+            -
+              type: "string"
+              description: "The ID of a built-in model: audi-q4-e-tron-45, bmw-i4-edrive40, bmw-ix1-edrive20, byd-dolphin, byd-dolphin-mini, byd-dolphin-plus, byd-seal, byd-yuan-plus, chevrolet-spark-euv, citroen-e-c3, fiat-500e-42, geely-ex2, gwm-ora-03, hyundai-ioniq-5-84, hyundai-kona-65, kia-ev3-81, kia-ev6-84, mg4-64, mini-cooper-se, peugeot-e-208-51, renault-5-52, renault-kwid-e-tech, skoda-elroq-85, skoda-enyaq-85, tesla-model-3-rwd, tesla-model-y-lr, volvo-ex30, vw-id3-pro, vw-id4-pro, vw-id7-pro"
+            -
+              type: "object"
+              properties:
+                id:
+                  type: "string"
+                  description: "text of 1 to 40 UTF-8 bytes without control characters"
+                name:
+                  type: "string"
+                  description: "text of 1 to 80 UTF-8 bytes without control characters"
+                batteryWh:
+                  type: "integer"
+                  minimum: 1000
+                  maximum: 1000000
+                consumption:
+                  type: "object"
+                  properties:
+                    rollingWhPerKm:
+                      type: "integer"
+                      minimum: 10
+                      maximum: 500
+                    airWhPerKmAt100:
+                      type: "integer"
+                      minimum: 10
+                      maximum: 1000
+                    auxiliaryW:
+                      type: "integer"
+                      minimum: 0
+                      maximum: 10000
+                  required: ["rollingWhPerKm","airWhPerKmAt100","auxiliaryW"]
+                dcCurve:
+                  type: "array"
+                  description: "points in ascending order of socPermille, from 0 to 1000"
+                  items:
+                    type: "object"
+                    properties:
+                      socPermille:
+                        type: "integer"
+                        minimum: 0
+                        maximum: 1000
+                      powerW:
+                        type: "integer"
+                        minimum: 1000
+                        maximum: 1500000
+                    required: ["socPermille","powerW"]
+                acPowerMaxW:
+                  type: "integer"
+                  minimum: 1000
+                  maximum: 50000
+                connectors:
+                  type: "array"
+                  description: "a list of 1 to 8 items"
+                  items:
+                    type: "string"
+                    description: "an OCPI ConnectorType"
+                source:
+                  type: "string"
+                  description: "text of 1 to 300 UTF-8 bytes without control characters"
+                acPhases:
+                  type: "integer"
+                  minimum: 1
+                  maximum: 3
+              required: ["id","name","batteryWh","consumption","dcCurve","acPowerMaxW","connectors"]
         departure:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
@@ -3597,6 +3680,18 @@ components:
           type: ["integer","null"]
           minimum: 0
           maximum: 86400000
+        speedMaxKmh:
+          type: ["integer","null"]
+          minimum: 20
+          maximum: 150
+        batteryWh:
+          type: ["integer","null"]
+          minimum: 1000
+          maximum: 1000000
+        allowUnreserved:
+          type: ["boolean","null"]
+        mixCurrencies:
+          type: ["boolean","null"]
       required: ["from","to","startSocPermille","vehicle"]
     reply-plan:
       type: "object"
@@ -3827,6 +3922,8 @@ components:
                         socPermille:
                           type: "integer"
                       required: ["place","arrival","departure","socPermille"]
+                  prices:
+                    type: ["array","null"]
                 required: ["departure","arrival","arrivalSocPermille","price","drives","stops"]
               minItems: 1
               maxItems: 5
@@ -3907,6 +4004,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-reserve:
@@ -3975,7 +4074,72 @@ components:
                   minimum: 0
                   maximum: 1000
                 vehicle:
-                  type: "object"
+                  oneOf:
+                    -
+                      type: "string"
+                      description: "The ID of a built-in model: audi-q4-e-tron-45, bmw-i4-edrive40, bmw-ix1-edrive20, byd-dolphin, byd-dolphin-mini, byd-dolphin-plus, byd-seal, byd-yuan-plus, chevrolet-spark-euv, citroen-e-c3, fiat-500e-42, geely-ex2, gwm-ora-03, hyundai-ioniq-5-84, hyundai-kona-65, kia-ev3-81, kia-ev6-84, mg4-64, mini-cooper-se, peugeot-e-208-51, renault-5-52, renault-kwid-e-tech, skoda-elroq-85, skoda-enyaq-85, tesla-model-3-rwd, tesla-model-y-lr, volvo-ex30, vw-id3-pro, vw-id4-pro, vw-id7-pro"
+                    -
+                      type: "object"
+                      properties:
+                        id:
+                          type: "string"
+                          description: "text of 1 to 40 UTF-8 bytes without control characters"
+                        name:
+                          type: "string"
+                          description: "text of 1 to 80 UTF-8 bytes without control characters"
+                        batteryWh:
+                          type: "integer"
+                          minimum: 1000
+                          maximum: 1000000
+                        consumption:
+                          type: "object"
+                          properties:
+                            rollingWhPerKm:
+                              type: "integer"
+                              minimum: 10
+                              maximum: 500
+                            airWhPerKmAt100:
+                              type: "integer"
+                              minimum: 10
+                              maximum: 1000
+                            auxiliaryW:
+                              type: "integer"
+                              minimum: 0
+                              maximum: 10000
+                          required: ["rollingWhPerKm","airWhPerKmAt100","auxiliaryW"]
+                        dcCurve:
+                          type: "array"
+                          description: "points in ascending order of socPermille, from 0 to 1000"
+                          items:
+                            type: "object"
+                            properties:
+                              socPermille:
+                                type: "integer"
+                                minimum: 0
+                                maximum: 1000
+                              powerW:
+                                type: "integer"
+                                minimum: 1000
+                                maximum: 1500000
+                            required: ["socPermille","powerW"]
+                        acPowerMaxW:
+                          type: "integer"
+                          minimum: 1000
+                          maximum: 50000
+                        connectors:
+                          type: "array"
+                          description: "a list of 1 to 8 items"
+                          items:
+                            type: "string"
+                            description: "an OCPI ConnectorType"
+                        source:
+                          type: "string"
+                          description: "text of 1 to 300 UTF-8 bytes without control characters"
+                        acPhases:
+                          type: "integer"
+                          minimum: 1
+                          maximum: 3
+                      required: ["id","name","batteryWh","consumption","dcCurve","acPowerMaxW","connectors"]
                 departure:
                   type: "string"
                   pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
@@ -4067,6 +4231,18 @@ components:
                   type: ["integer","null"]
                   minimum: 0
                   maximum: 86400000
+                speedMaxKmh:
+                  type: ["integer","null"]
+                  minimum: 20
+                  maximum: 150
+                batteryWh:
+                  type: ["integer","null"]
+                  minimum: 1000
+                  maximum: 1000000
+                allowUnreserved:
+                  type: ["boolean","null"]
+                mixCurrencies:
+                  type: ["boolean","null"]
               required: ["from","to","startSocPermille","vehicle"]
             replans:
               type: ["integer","null"]
@@ -4466,6 +4642,8 @@ components:
                           socPermille:
                             type: "integer"
                         required: ["place","arrival","departure","socPermille"]
+                    prices:
+                      type: ["array","null"]
                   required: ["departure","arrival","arrivalSocPermille","price","drives","stops"]
                 replans:
                   type: "integer"
@@ -4552,6 +4730,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-cancel:
@@ -4685,6 +4865,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-replace:
@@ -4757,7 +4939,72 @@ components:
                   minimum: 0
                   maximum: 1000
                 vehicle:
-                  type: "object"
+                  oneOf:
+                    -
+                      type: "string"
+                      description: "The ID of a built-in model: audi-q4-e-tron-45, bmw-i4-edrive40, bmw-ix1-edrive20, byd-dolphin, byd-dolphin-mini, byd-dolphin-plus, byd-seal, byd-yuan-plus, chevrolet-spark-euv, citroen-e-c3, fiat-500e-42, geely-ex2, gwm-ora-03, hyundai-ioniq-5-84, hyundai-kona-65, kia-ev3-81, kia-ev6-84, mg4-64, mini-cooper-se, peugeot-e-208-51, renault-5-52, renault-kwid-e-tech, skoda-elroq-85, skoda-enyaq-85, tesla-model-3-rwd, tesla-model-y-lr, volvo-ex30, vw-id3-pro, vw-id4-pro, vw-id7-pro"
+                    -
+                      type: "object"
+                      properties:
+                        id:
+                          type: "string"
+                          description: "text of 1 to 40 UTF-8 bytes without control characters"
+                        name:
+                          type: "string"
+                          description: "text of 1 to 80 UTF-8 bytes without control characters"
+                        batteryWh:
+                          type: "integer"
+                          minimum: 1000
+                          maximum: 1000000
+                        consumption:
+                          type: "object"
+                          properties:
+                            rollingWhPerKm:
+                              type: "integer"
+                              minimum: 10
+                              maximum: 500
+                            airWhPerKmAt100:
+                              type: "integer"
+                              minimum: 10
+                              maximum: 1000
+                            auxiliaryW:
+                              type: "integer"
+                              minimum: 0
+                              maximum: 10000
+                          required: ["rollingWhPerKm","airWhPerKmAt100","auxiliaryW"]
+                        dcCurve:
+                          type: "array"
+                          description: "points in ascending order of socPermille, from 0 to 1000"
+                          items:
+                            type: "object"
+                            properties:
+                              socPermille:
+                                type: "integer"
+                                minimum: 0
+                                maximum: 1000
+                              powerW:
+                                type: "integer"
+                                minimum: 1000
+                                maximum: 1500000
+                            required: ["socPermille","powerW"]
+                        acPowerMaxW:
+                          type: "integer"
+                          minimum: 1000
+                          maximum: 50000
+                        connectors:
+                          type: "array"
+                          description: "a list of 1 to 8 items"
+                          items:
+                            type: "string"
+                            description: "an OCPI ConnectorType"
+                        source:
+                          type: "string"
+                          description: "text of 1 to 300 UTF-8 bytes without control characters"
+                        acPhases:
+                          type: "integer"
+                          minimum: 1
+                          maximum: 3
+                      required: ["id","name","batteryWh","consumption","dcCurve","acPowerMaxW","connectors"]
                 departure:
                   type: "string"
                   pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
@@ -4849,6 +5096,18 @@ components:
                   type: ["integer","null"]
                   minimum: 0
                   maximum: 86400000
+                speedMaxKmh:
+                  type: ["integer","null"]
+                  minimum: 20
+                  maximum: 150
+                batteryWh:
+                  type: ["integer","null"]
+                  minimum: 1000
+                  maximum: 1000000
+                allowUnreserved:
+                  type: ["boolean","null"]
+                mixCurrencies:
+                  type: ["boolean","null"]
               required: ["from","to","startSocPermille","vehicle"]
             replans:
               type: ["integer","null"]
@@ -5252,6 +5511,8 @@ components:
                           socPermille:
                             type: "integer"
                         required: ["place","arrival","departure","socPermille"]
+                    prices:
+                      type: ["array","null"]
                   required: ["departure","arrival","arrivalSocPermille","price","drives","stops"]
                 replans:
                   type: "integer"
@@ -5338,6 +5599,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-snooze:
@@ -5471,6 +5734,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-extend:
@@ -5606,6 +5871,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-costs:
@@ -5790,6 +6057,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-preview:
@@ -5979,6 +6248,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-check:
@@ -6000,7 +6271,72 @@ components:
               minimum: 0
               maximum: 1000
             vehicle:
-              type: "object"
+              oneOf:
+                -
+                  type: "string"
+                  description: "The ID of a built-in model: audi-q4-e-tron-45, bmw-i4-edrive40, bmw-ix1-edrive20, byd-dolphin, byd-dolphin-mini, byd-dolphin-plus, byd-seal, byd-yuan-plus, chevrolet-spark-euv, citroen-e-c3, fiat-500e-42, geely-ex2, gwm-ora-03, hyundai-ioniq-5-84, hyundai-kona-65, kia-ev3-81, kia-ev6-84, mg4-64, mini-cooper-se, peugeot-e-208-51, renault-5-52, renault-kwid-e-tech, skoda-elroq-85, skoda-enyaq-85, tesla-model-3-rwd, tesla-model-y-lr, volvo-ex30, vw-id3-pro, vw-id4-pro, vw-id7-pro"
+                -
+                  type: "object"
+                  properties:
+                    id:
+                      type: "string"
+                      description: "text of 1 to 40 UTF-8 bytes without control characters"
+                    name:
+                      type: "string"
+                      description: "text of 1 to 80 UTF-8 bytes without control characters"
+                    batteryWh:
+                      type: "integer"
+                      minimum: 1000
+                      maximum: 1000000
+                    consumption:
+                      type: "object"
+                      properties:
+                        rollingWhPerKm:
+                          type: "integer"
+                          minimum: 10
+                          maximum: 500
+                        airWhPerKmAt100:
+                          type: "integer"
+                          minimum: 10
+                          maximum: 1000
+                        auxiliaryW:
+                          type: "integer"
+                          minimum: 0
+                          maximum: 10000
+                      required: ["rollingWhPerKm","airWhPerKmAt100","auxiliaryW"]
+                    dcCurve:
+                      type: "array"
+                      description: "points in ascending order of socPermille, from 0 to 1000"
+                      items:
+                        type: "object"
+                        properties:
+                          socPermille:
+                            type: "integer"
+                            minimum: 0
+                            maximum: 1000
+                          powerW:
+                            type: "integer"
+                            minimum: 1000
+                            maximum: 1500000
+                        required: ["socPermille","powerW"]
+                    acPowerMaxW:
+                      type: "integer"
+                      minimum: 1000
+                      maximum: 50000
+                    connectors:
+                      type: "array"
+                      description: "a list of 1 to 8 items"
+                      items:
+                        type: "string"
+                        description: "an OCPI ConnectorType"
+                    source:
+                      type: "string"
+                      description: "text of 1 to 300 UTF-8 bytes without control characters"
+                    acPhases:
+                      type: "integer"
+                      minimum: 1
+                      maximum: 3
+                  required: ["id","name","batteryWh","consumption","dcCurve","acPowerMaxW","connectors"]
             departure:
               type: "string"
               pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
@@ -6092,6 +6428,18 @@ components:
               type: ["integer","null"]
               minimum: 0
               maximum: 86400000
+            speedMaxKmh:
+              type: ["integer","null"]
+              minimum: 20
+              maximum: 150
+            batteryWh:
+              type: ["integer","null"]
+              minimum: 1000
+              maximum: 1000000
+            allowUnreserved:
+              type: ["boolean","null"]
+            mixCurrencies:
+              type: ["boolean","null"]
           required: ["from","to","startSocPermille","vehicle"]
         stops:
           type: "array"
@@ -6138,6 +6486,16 @@ components:
                 type: "string"
                 pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
                 description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+              leg:
+                type: "string"
+                pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+                description: "trip/number"
+              arrival:
+                type: "string"
+                pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                description: "a time such as 2026-11-23T14:00:00.000Z"
+              unreserved:
+                type: ["boolean","null"]
             required: ["evse","window","energyWh","departureSocPermille"]
           minItems: 0
           maxItems: 16
@@ -6145,6 +6503,10 @@ components:
           type: ["boolean","null"]
         move:
           type: ["boolean","null"]
+        endedAt:
+          type: "string"
+          pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+          description: "a time such as 2026-11-23T14:00:00.000Z"
       required: ["plan","stops"]
     reply-check:
       type: "object"
@@ -6239,6 +6601,90 @@ components:
                 socPermille:
                   type: ["integer","null"]
               required: ["reason","stop"]
+            changes:
+              type: ["array","null"]
+              items:
+                type: "object"
+                properties:
+                  leg:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+                    description: "trip/number"
+                  action:
+                    type: "string"
+                    anyOf:
+                      -
+                        enum: ["EXTEND","MOVE","CANCEL"]
+                      -
+                        pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+                  fee:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  to:
+                    type: ["object","null"]
+                    properties:
+                      evse:
+                        type: "string"
+                        pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                        description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                      window:
+                        type: "object"
+                        properties:
+                          from:
+                            type: "string"
+                            pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
+                          until:
+                            type: "string"
+                            pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
+                        required: ["from","until"]
+                      energyWh:
+                        type: "integer"
+                      connector:
+                        type: ["integer","null"]
+                      tariff:
+                        type: "string"
+                        pattern: "^[0-9a-f]{64}$"
+                        description: "32 bytes in lower-case hexadecimal"
+                      plan:
+                        type: "string"
+                        pattern: "^[0-9a-f]{64}$"
+                        description: "32 bytes in lower-case hexadecimal"
+                    required: ["evse","window","energyWh"]
+                  priceCap:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  noShowFee:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  used:
+                    type: ["boolean","null"]
+                required: ["leg","action","fee"]
           required: ["stops"]
         reason:
           type: ["string","null"]
@@ -6300,6 +6746,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-late:
@@ -6438,6 +6886,105 @@ components:
                   pattern: "^[A-Z]{3}$"
                   description: "ISO 4217"
               required: ["amount","currency"]
+            changes:
+              type: ["array","null"]
+              items:
+                type: "object"
+                properties:
+                  leg:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
+                    description: "trip/number"
+                  action:
+                    type: "string"
+                    anyOf:
+                      -
+                        enum: ["EXTEND","MOVE","CANCEL"]
+                      -
+                        pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+                  fee:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  to:
+                    type: ["object","null"]
+                    properties:
+                      evse:
+                        type: "string"
+                        pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                        description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                      window:
+                        type: "object"
+                        properties:
+                          from:
+                            type: "string"
+                            pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
+                          until:
+                            type: "string"
+                            pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                            description: "a time such as 2026-11-23T14:00:00.000Z"
+                        required: ["from","until"]
+                      energyWh:
+                        type: "integer"
+                      connector:
+                        type: ["integer","null"]
+                      tariff:
+                        type: "string"
+                        pattern: "^[0-9a-f]{64}$"
+                        description: "32 bytes in lower-case hexadecimal"
+                      plan:
+                        type: "string"
+                        pattern: "^[0-9a-f]{64}$"
+                        description: "32 bytes in lower-case hexadecimal"
+                    required: ["evse","window","energyWh"]
+                  priceCap:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  noShowFee:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  used:
+                    type: ["boolean","null"]
+                required: ["leg","action","fee"]
+            problem:
+              type: ["object","null"]
+              properties:
+                reason:
+                  type: "string"
+                  anyOf:
+                    -
+                      enum: ["LOW_BATTERY","OUT_OF_RANGE","LATE","UNAVAILABLE"]
+                    -
+                      pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+                stop:
+                  type: "integer"
+                socPermille:
+                  type: ["integer","null"]
+              required: ["reason","stop"]
           required: ["moves"]
         reason:
           type: ["string","null"]
@@ -6499,6 +7046,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-trip:
@@ -6811,6 +7360,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-history:
@@ -6945,6 +7496,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-receipt:
@@ -7049,6 +7602,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-charge:
@@ -7379,6 +7934,8 @@ components:
                           socPermille:
                             type: "integer"
                         required: ["place","arrival","departure","socPermille"]
+                    prices:
+                      type: ["array","null"]
                   required: ["departure","arrival","arrivalSocPermille","price","drives","stops"]
                 replans:
                   type: "integer"
@@ -7465,6 +8022,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-quote:
@@ -7619,6 +8178,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-start:
@@ -7767,6 +8328,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-stop:
@@ -7899,6 +8462,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-sessions:
@@ -8112,6 +8677,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-authorize:
@@ -8241,6 +8808,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     request-report:
@@ -8428,6 +8997,8 @@ components:
               type: ["array","null"]
               items:
                 type: "string"
+            speedMaxKmh:
+              type: ["integer","null"]
           required: ["reason"]
       required: ["re","ok","code"]
     command-hold:

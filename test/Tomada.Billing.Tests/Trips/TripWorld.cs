@@ -75,7 +75,7 @@ internal sealed class TripWorld : IAsyncDisposable
 
     public static async Task<TripWorld> StartAsync(
         bool withStation = true, bool isTooFast = false, TripWorld? keysOf = null,
-        CompanyId? other = null)
+        CompanyId? other = null, bool withRoads = false)
     {
         // Two times would each wait for the other to become idle.
         TripWorld world = new(keysOf?.Time ?? VirtualTime.ForTest(), isTooFast, other);
@@ -85,7 +85,7 @@ internal sealed class TripWorld : IAsyncDisposable
             File.Copy(key, Path.Combine(world.Keys, Path.GetFileName(key)));
         }
 
-        await world.StartNodeAsync();
+        await world.StartNodeAsync(withRoads);
         StationOptions station = new()
         {
             Link = world.Link(DeviceKind.Station),
@@ -248,6 +248,23 @@ internal sealed class TripWorld : IAsyncDisposable
         }
     }
 
+    /// <summary>Connects another device, which sends only what the test sends.</summary>
+    public DeviceLink AddDevice(DeviceKind kind)
+    {
+        DeviceLink link = new(
+            Link(kind, "two") with { Folder = Path.Combine(_folder, $"{kind}-two") });
+        _running.Add(RunAsync());
+        return link;
+
+        async Task RunAsync()
+        {
+            await using (link)
+            {
+                await link.RunAsync(_stop.Token);
+            }
+        }
+    }
+
     /// <summary>Publishes a second EVSE at the same location, without a station.</summary>
     public EvseId AddSpare()
     {
@@ -285,12 +302,13 @@ internal sealed class TripWorld : IAsyncDisposable
         return new TimeWindow(from, from.Plus(TimeSpan.FromMinutes(30)));
     }
 
-    private Task StartNodeAsync()
+    private Task StartNodeAsync(bool withRoads)
     {
         _node = new BusinessNode(_store, Time.Traffic.Delay(Ledger.Desk), Ledger.Sign, Time.Clock)
         {
             Devices = wired => wired with
             {
+                Roads = withRoads ? new(RegionData.BuildRoads()) : wired.Roads,
                 Receipts = (trip, _) => Task.FromResult<string?>($"receipt of {trip}"),
                 CreateBroker = (log, describe) => _broker = new(log, describe, Time.Clock),
             },
@@ -306,15 +324,15 @@ internal sealed class TripWorld : IAsyncDisposable
         Assert.Equal(Outcome.Applied, Ledger.Submit(next).Outcome);
     }
 
-    private LinkOptions Link(DeviceKind kind) => new()
+    private LinkOptions Link(DeviceKind kind, string id = "one") => new()
     {
-        Address = new DeviceAddress(s_company, kind, "one"),
-        Secret = _node.Handlers.Registry.Enroll(kind, "one"),
+        Address = new DeviceAddress(s_company, kind, id),
+        Secret = _node.Handlers.Registry.Enroll(kind, id),
         Broker = new IPEndPoint(IPAddress.None, 1),
         Folder = Path.Combine(_folder, DeviceAddress.KindName(kind)),
         Wall = Time.Clock,
         CreateClient = () =>
-            new MemoryBroker(Time.Traffic, new(s_company, kind, "one"), () => _broker),
+            new MemoryBroker(Time.Traffic, new(s_company, kind, id), () => _broker),
     };
 
     private MemoryCable Connect(EvseId evse) => evse == Evse || evse == Miswired

@@ -25,6 +25,17 @@ internal static class Samples
         """{"from":"2026-11-23T14:00:00.000Z","until":"2026-11-23T14:40:00.000Z"}""";
     public const string M = """{"amount":4321,"currency":"BRL"}""";
 
+    /// <summary>A valid request for a P-256 key whose private half was discarded.</summary>
+    private const string Csr = """
+        -----BEGIN CERTIFICATE REQUEST-----
+        MIHIMHACAQAwDjEMMAoGA1UEAwwDY2FyMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcD
+        QgAEsUtmID9StbiMUUCG53BO4DWUJAH1ECUtKBDq9wz1faHVWzRTqSLOVHzxptOS
+        2hW05Eg/igJ/Q4v9o1mjbfV216AAMAoGCCqGSM49BAMCA0gAMEUCIQDTxwXGCdEB
+        G+BSvpPUCpcO9PszxSadC5IefaC5R5SWvQIgeRkYCIZ4H0jZ2pSmwpboDljshrYa
+        tG8WP1WCemscLj0=
+        -----END CERTIFICATE REQUEST-----
+        """;
+
     private const string Pem = "\"-----BEGIN CERTIFICATE-----\"";
 
     private const string LegJson = $$"""
@@ -47,7 +58,7 @@ internal static class Samples
 
     private static readonly string s_unsigned = new('0', 128);
 
-    public static JsonElement Vehicle { get; } = JsonDocument.Parse("""{"id":"car"}""").RootElement;
+    public static JsonElement Vehicle { get; } = JsonElement.Parse("\"mg4-64\"");
 
     public static NodeBody Node { get; } = new(true, 3, Time, 60, [1], Hash);
 
@@ -100,10 +111,7 @@ internal static class Samples
 
     private static void CheckRequests(Action<object, Envelope> seen)
     {
-        One(
-            new EnrollRequest("-----BEGIN CERTIFICATE REQUEST-----"),
-            """{"csr":"-----BEGIN CERTIFICATE REQUEST-----"}""",
-            seen);
+        One(new EnrollRequest(Csr), $$"""{"csr":{{JsonSerializer.Serialize(Csr)}}}""", seen);
         One(
             new EnrollReply(B, "-----BEGIN CERTIFICATE-----", "-----BEGIN CERTIFICATE-----"),
             $$"""{"secret":"{{B}}","certificate":{{Pem}},"authority":{{Pem}}}""",
@@ -209,7 +217,7 @@ internal static class Samples
                 [new CheckStopBody(Evse, Window, 20_000, 680)],
                 Move: true),
             """{"plan":{"from":"salvador","to":"recife","startSocPermille":900"""
-            + $$$""","vehicle":{"id":"car"}},"stops":[{"evse":"br-bbb/dc-1","window":{{{W}}}"""
+            + $$$""","vehicle":"mg4-64"},"stops":[{"evse":"br-bbb/dc-1","window":{{{W}}}"""
             + ""","energyWh":20000,"departureSocPermille":680}],"move":true}""",
             seen);
         One(
@@ -269,7 +277,7 @@ internal static class Samples
             $$"""{"trip":"{{A}}","legs":[{"evse":"br-bbb/dc-1","window":{{W}}"""
             + ""","energyWh":20000}],"decideWithinMs":5000,"journey":{"plan":{"from":"salvador" """
                 .TrimEnd()
-            + ""","to":"recife","startSocPermille":900,"vehicle":{"id":"car"}}}"""
+            + ""","to":"recife","startSocPermille":900,"vehicle":"mg4-64"}}"""
             + WaitJson + ",\"leg\":2,\"untilFull\":true}",
             seen);
     }
@@ -297,7 +305,7 @@ internal static class Samples
                 true),
             $$"""{"legs":[{"evse":"br-bbb/dc-1","window":{{W}},"energyWh":20000}]"""
             + ""","decideWithinMs":5000,"journey":{"plan":{"from":"salvador" """.TrimEnd()
-            + ""","to":"recife","startSocPermille":900,"vehicle":{"id":"car"}}"""
+            + ""","to":"recife","startSocPermille":900,"vehicle":"mg4-64"}"""
             + ""","replans":1 """.TrimEnd()
             + $$$""","missed":[{"evse":"br-bbb/dc-1","window":{{{W}}}}]}"""
             + WaitJson + ",\"untilFull\":true}",
@@ -370,33 +378,44 @@ internal static class Samples
     {
         One(
             new PlanRequest(
-                "salvador", "recife", 900, Vehicle, Time, 100, 800, PlanObjective.Cheapest,
-                ["br-ccc"],
+                "salvador", "recife", 900, Vehicle, Time, 100, 950, PlanObjective.Cheapest,
+                ["br-ddd"],
                 [new ViaBody("aracaju", 3_600_000)],
                 200,
                 ["IEC_62196_T2_COMBO"],
                 ["br-bbb"],
-                Price,
-                Price,
+                new Money(50_000, Currency.Brl),
+                new Money(400, Currency.Brl),
                 150,
-                -5,
+                30,
                 5,
-                1_800_000),
+                1_800_000,
+                110,
+                58_000),
             """{"from":"salvador","to":"recife","startSocPermille":900"""
-            + $$""","vehicle":{"id":"car"},"departure":{{T}}"""
-            + ""","reserveSocPermille":100,"chargeMaxPermille":800"""
-            + ""","objective":"CHEAPEST","avoidCompanies":["br-ccc"]"""
+            + $$""","vehicle":"mg4-64","departure":{{T}}"""
+            + ""","reserveSocPermille":100,"chargeMaxPermille":950"""
+            + ""","objective":"CHEAPEST","avoidCompanies":["br-ddd"]"""
             + ""","via":[{"place":"aracaju","stayMs":3600000}],"arrivalSocPermille":200"""
             + ""","connectors":["IEC_62196_T2_COMBO"],"preferCompanies":["br-bbb"]"""
-            + $$""","priceMax":{{M}},"pricePerKwhMax":{{M}},"payloadKg":150,"temperatureC":-5"""
-            + ""","plansMax":5,"waitMaxMs":1800000}""",
+            + ""","priceMax":{"amount":50000,"currency":"BRL"}"""
+            + ""","pricePerKwhMax":{"amount":400,"currency":"BRL"},"payloadKg":150"""
+            + ""","temperatureC":30,"plansMax":5,"waitMaxMs":1800000,"speedMaxKmh":110"""
+            + ""","batteryWh":58000}""",
             seen);
         CheckPlan(seen);
         CheckReserve(seen);
         One(
-            new Reply(Id, false, ReplyCode.NotFound, 500, "gone", Vehicle),
+            new Reply(Id, false, ReplyCode.NotFound, 500, "gone", JsonElement.Parse("{}")),
             $$"""{"re":"{{Id}}","ok":false,"code":"NOT_FOUND","retryAfterMs":500"""
-            + ""","why":"gone","body":{"id":"car"}}""",
+            + ""","why":"gone","body":{}}""",
+            seen);
+
+        // The last value of each type is the published sample.
+        One(
+            new Reply(Id, false, ReplyCode.Unavailable, Why: "the EVSE is out of order"),
+            $$"""{"re":"{{Id}}","ok":false,"code":"UNAVAILABLE" """.TrimEnd()
+            + ""","why":"the EVSE is out of order"}""",
             seen);
     }
 

@@ -58,7 +58,7 @@ public class ContractTests
         Envelope sample = SampleOf(message);
         Assert.Null(message.WhyNot(sample));
         JsonObject payload = Payload(sample);
-        JsonObject schema = AsyncApi.PayloadSchema(message);
+        JsonObject schema = VehicleSchema.AddTo(AsyncApi.PayloadSchema(message));
         schema.Insert(0, "$schema", "https://json-schema.org/draft/2020-12/schema");
         schema.Insert(1, "title", message.Name);
         schema.Insert(2, "description", message.Summary);
@@ -70,7 +70,7 @@ public class ContractTests
     public void The_document_is_what_the_code_makes() => IsPublished(
         "docs/asyncapi.yaml",
         "# Written by test/Tomada.Unit.Tests/DeviceApi from src/Tomada.DeviceApi/Contract.\n"
-        + YamlText.Of(AsyncApi.Document()));
+        + YamlText.Of(VehicleSchema.AddTo(AsyncApi.Document())));
 
     [Theory]
     [MemberData(nameof(Names))]

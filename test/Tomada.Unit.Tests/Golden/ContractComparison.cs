@@ -12,6 +12,8 @@ internal sealed class ContractComparison
     private static readonly string[] s_upper = ["maximum", "maxItems", "maxLength"];
     private static readonly string[] s_lower = ["minimum", "minItems", "minLength"];
 
+    private static readonly JsonObject s_anyObject = new() { ["type"] = "object" };
+
     // The keys of these objects are names, so a field may be called "description".
     private static readonly string[] s_maps = ["properties", "channels", "parameters"];
 
@@ -48,6 +50,12 @@ internal sealed class ContractComparison
         }
 
         (released, today) = (Resolve(released), Resolve(today));
+
+        // An object that was left undescribed may get a description, and other forms beside it.
+        if (JsonNode.DeepEquals(released, s_anyObject) && today["oneOf"] is JsonArray forms)
+        {
+            return forms.Any(each => (string?)each!["type"] == "object") ? [] : [" is no object"];
+        }
 
         // The empty entry ends the recursion of a schema that refers to itself.
         if (_compared.TryAdd((released, today), []))

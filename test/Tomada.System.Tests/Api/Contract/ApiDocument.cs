@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.OpenApi;
 using Tomada.Api.Public;
+using Tomada.Node.PublicApi.Following;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.PublicApi.Proofs;
 using Tomada.Primitives;
@@ -101,6 +102,11 @@ internal static class ApiDocument
             IList<object> metadata = context.Description.ActionDescriptor.EndpointMetadata;
             SetSchemas(operation, metadata, api, context.Document!);
             Describe(operation, metadata.OfType<ApiRoute>().Single(), context.Document!);
+            if (metadata.Contains(PlanEndpoint.Route))
+            {
+                PlanSchemas.Describe(operation, context.Document!);
+            }
+
             api.FinishOperation?.Invoke(operation, metadata, context.Document!);
             return Task.CompletedTask;
         });
