@@ -32,7 +32,7 @@ export interface Requests {
       from: string;
       to: string;
       startSocPermille: number;
-      vehicle: object;
+      vehicle: string | object;
       departure?: string;
       reserveSocPermille?: number;
       chargeMaxPermille?: number;
@@ -57,6 +57,10 @@ export interface Requests {
       temperatureC?: number;
       plansMax?: number;
       waitMaxMs?: number;
+      speedMaxKmh?: number;
+      batteryWh?: number;
+      allowUnreserved?: boolean;
+      mixCurrencies?: boolean;
     };
     stops: {
       evse: string;
@@ -70,9 +74,13 @@ export interface Requests {
       extraWh?: number;
       stayUntil?: string;
       instead?: string;
+      leg?: string;
+      arrival?: string;
+      unreserved?: boolean;
     }[];
     started?: boolean;
     move?: boolean;
+    endedAt?: string;
   };
   costs: {
     trip: string;
@@ -97,7 +105,7 @@ export interface Requests {
     from: string;
     to: string;
     startSocPermille: number;
-    vehicle: object;
+    vehicle: string | object;
     departure?: string;
     reserveSocPermille?: number;
     chargeMaxPermille?: number;
@@ -122,6 +130,10 @@ export interface Requests {
     temperatureC?: number;
     plansMax?: number;
     waitMaxMs?: number;
+    speedMaxKmh?: number;
+    batteryWh?: number;
+    allowUnreserved?: boolean;
+    mixCurrencies?: boolean;
   };
   preview: {
     legs: {
@@ -163,7 +175,7 @@ export interface Requests {
         from: string;
         to: string;
         startSocPermille: number;
-        vehicle: object;
+        vehicle: string | object;
         departure?: string;
         reserveSocPermille?: number;
         chargeMaxPermille?: number;
@@ -188,6 +200,10 @@ export interface Requests {
         temperatureC?: number;
         plansMax?: number;
         waitMaxMs?: number;
+        speedMaxKmh?: number;
+        batteryWh?: number;
+        allowUnreserved?: boolean;
+        mixCurrencies?: boolean;
       };
       replans?: number;
       missed?: {
@@ -266,7 +282,7 @@ export interface Requests {
         from: string;
         to: string;
         startSocPermille: number;
-        vehicle: object;
+        vehicle: string | object;
         departure?: string;
         reserveSocPermille?: number;
         chargeMaxPermille?: number;
@@ -291,6 +307,10 @@ export interface Requests {
         temperatureC?: number;
         plansMax?: number;
         waitMaxMs?: number;
+        speedMaxKmh?: number;
+        batteryWh?: number;
+        allowUnreserved?: boolean;
+        mixCurrencies?: boolean;
       };
       replans?: number;
       missed?: {
@@ -482,6 +502,7 @@ export interface Replies {
           departure: string;
           socPermille: number;
         }[];
+        prices?: unknown[];
       };
       replans: number;
       missed: {
@@ -517,6 +538,34 @@ export interface Replies {
       stop: number;
       socPermille?: number;
     };
+    changes?: {
+      leg: string;
+      action: string;
+      fee: {
+        amount: number;
+        currency: string;
+      };
+      to?: {
+        evse: string;
+        window: {
+          from: string;
+          until: string;
+        };
+        energyWh: number;
+        connector?: number;
+        tariff?: string;
+        plan?: string;
+      };
+      priceCap?: {
+        amount: number;
+        currency: string;
+      };
+      noShowFee?: {
+        amount: number;
+        currency: string;
+      };
+      used?: boolean;
+    }[];
   };
   costs: {
     trip: string;
@@ -612,6 +661,39 @@ export interface Replies {
       amount: number;
       currency: string;
     };
+    changes?: {
+      leg: string;
+      action: string;
+      fee: {
+        amount: number;
+        currency: string;
+      };
+      to?: {
+        evse: string;
+        window: {
+          from: string;
+          until: string;
+        };
+        energyWh: number;
+        connector?: number;
+        tariff?: string;
+        plan?: string;
+      };
+      priceCap?: {
+        amount: number;
+        currency: string;
+      };
+      noShowFee?: {
+        amount: number;
+        currency: string;
+      };
+      used?: boolean;
+    }[];
+    problem?: {
+      reason: string;
+      stop: number;
+      socPermille?: number;
+    };
   };
   plan: {
     plans: {
@@ -689,6 +771,7 @@ export interface Replies {
         departure: string;
         socPermille: number;
       }[];
+      prices?: unknown[];
     }[];
     snapped?: {
       field: string;
@@ -840,6 +923,7 @@ export interface Replies {
           departure: string;
           socPermille: number;
         }[];
+        prices?: unknown[];
       };
       replans: number;
       missed: {
@@ -953,6 +1037,7 @@ export interface Replies {
           departure: string;
           socPermille: number;
         }[];
+        prices?: unknown[];
       };
       replans: number;
       missed: {

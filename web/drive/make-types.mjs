@@ -7,7 +7,11 @@ const schemas = join(import.meta.dirname, '../../spec/devices/schemas');
 const file = join(import.meta.dirname, 'api-types.ts');
 
 /** Keeps only what makes a type. The node omits a field instead of sending null. */
-function simplify({ type, enum: values, properties, required, items }) {
+function simplify({ type, enum: values, properties, required, items, oneOf }) {
+  // Only a vehicle has several forms, and contract.ts describes the one that the app sends.
+  if (oneOf) {
+    return { tsType: 'string | object' };
+  }
   return {
     type: Array.isArray(type) ? type.find((each) => each !== 'null') : type,
     ...(values && { enum: values.filter((each) => each !== null) }),
