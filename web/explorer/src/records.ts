@@ -87,7 +87,7 @@ const leg = part<Contract['Leg']>()({
   number: integer, evse: text, owner: or(text, ''), location: maybe(text), window,
   energyWh: maybe(integer), priceCap: maybe(money),
   state: or(text, ''), transactions: or(list(text), []), session: maybe(session), cdr: maybe(cdr),
-  movedFrom: maybe(text),
+  movedFrom: maybe(text), replacedBy: maybe(text),
   fee: maybe(part<Contract['LegFee']>()({ kind: text, total: money, remaining: maybe(money) })),
 });
 

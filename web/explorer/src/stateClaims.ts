@@ -15,7 +15,7 @@ type CdrRow = Contract['LedgerCdr'];
 interface TripRow {
   id: string; home: string; state: string; proposedAt: string; decideBy: string;
   legs: {
-    number: number; state: string; attempt: number; movedFrom?: string;
+    number: number; state: string; attempt: number; movedFrom?: string; replacedBy?: string;
     request: Contract['LedgerLegRequest'];
   }[];
 }
@@ -84,9 +84,11 @@ export const tripClaim = (id: string): Claim<Trip> => ({
     const trip = await rows('trip', id) as TripRow | null;
     return trip && {
       id, home: trip.home, state: trip.state, proposedAt: trip.proposedAt, decideBy: trip.decideBy,
-      legs: await Promise.all(trip.legs.map(async ({ number, state, attempt, movedFrom, request }) => ({
+      legs: await Promise.all(trip.legs.map(async ({
+        number, state, attempt, movedFrom, replacedBy, request,
+      }) => ({
         number, state, evse: request.evse, owner: ownerOf(request.evse), window: request.window,
-        energyWh: request.energyWh, priceCap: request.priceCap, movedFrom,
+        energyWh: request.energyWh, priceCap: request.priceCap, movedFrom, replacedBy,
         fee: await feeOf(rows, `${id}/${number}`, shown.legs[number - 1]?.fee),
         ...(attempt > 0 && await chargeOf(rows, `${id}/${number}/${attempt}`, shown)),
       }))),

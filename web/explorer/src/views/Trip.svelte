@@ -139,7 +139,8 @@
                     ></span
                   >{/if}
               </h3>
-              <State state={leg.state} />
+              <!-- The ledger calls a leg that was replaced late unused, although the driver gave notice. -->
+              <State state={leg.state === 'UNUSED' && leg.replacedBy ? 'REPLACED' : leg.state} />
             </div>
             <dl class="facts">
               <dt>{$t('trip.evse')}</dt>
