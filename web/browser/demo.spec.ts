@@ -140,6 +140,7 @@ async function driveToReceipt(page: Page): Promise<void> {
   await button(app, /^Reserve \d/).click();
   await expect(page.getByText('You have arrived.')).toBeVisible();
   const quoted = priceIn(await app.locator('dt:text("Estimate") + dd').first().innerText());
+  await expect(button(app, 'Start charging')).toBeInViewport();
   await button(app, 'Start charging').click();
   await expect(app.getByText('Cost so far')).toBeVisible();
   const receipt = app.getByRole('list', { name: 'Stops' }).getByRole('link', { name: /receipt/i });

@@ -1,5 +1,6 @@
 // The driver app on a phone: planning, reserving, changing and driving a trip.
 import type { Browser, Page } from '@playwright/test';
+import { plugIn } from './cable';
 import { ask, tomada } from './control';
 import { firstContent, scriptBytes } from './measure';
 import type { Company } from './network';
@@ -58,9 +59,15 @@ serviceWorkerTest('a trip and its cancellation survive tabs, reloads, no signal 
   await button(page, 'Add via point').click();
   await choose(page, 'Via point 1', 'Aracaju');
   await page.getByLabel('Battery on arrival').fill('30');
+  await expect(page.getByLabel('Temperature')).toHaveValue(/^3[05]$/);
+  await page.getByLabel('Load').fill('200');
+  await page.getByLabel('Top speed').fill('110');
+  await page.getByLabel('Usable battery').fill('42');
   await glance(page, 'the trip form');
   await button(page, 'Find routes').click();
   await expect(page.getByText(/^Via Aracaju at/)).toBeVisible();
+  await expect(page.getByText(/^Planned for 3\d °C/))
+    .toContainText('a load of 200 kg, at most 110 km/h and a battery of 42.0 kWh');
   expect(parseInt(await page.locator('.battery').last().innerText())).toBeGreaterThanOrEqual(30);
   const routes = await page.getByRole('radiogroup').locator('label').allInnerTexts();
   expect([...new Set(routes)]).toEqual(routes);
@@ -76,10 +83,23 @@ serviceWorkerTest('a trip and its cancellation survive tabs, reloads, no signal 
     await expect(heading(page, 'Salvador → Recife')).toBeVisible();
     await expect(states(page)).toHaveText(Array<string>(count).fill('Reserved'));
     await expect(page.getByText(/^Arrival .+ with \d+%$/)).toBeVisible();
-    await expect(fact(next(page), 'Charge to')).toHaveText(target);
+    await expect(next(page)).toContainText(`Charge to ${target} here`);
     await expect(next(page).getByRole('link', { name: 'Navigate' }))
       .toHaveAttribute('href', /-\d+\.\d+/);
     await glance(page, 'a trip');
+  });
+
+  await test.step('the tabs fit, also after a narrower window', async () => {
+    const tabs = page.locator('nav.bottom');
+    for (const language of ['pt-BR', 'en'] as const) {
+      await useLanguage(page, language);
+      for (const width of [120, viewport.width]) {
+        await page.setViewportSize({ ...viewport, width });
+        await expect.poll(() => tabs.evaluate((nav) => nav.scrollWidth > nav.clientWidth))
+          .toBe(width < viewport.width);
+      }
+      await expect(tabs).not.toHaveClass(/before|after/);
+    }
   });
   const typed = await code(page).textContent() ?? '';
   const place = await next(page).locator('h2, h2 + p').allInnerTexts();
@@ -198,14 +218,22 @@ test('a changed trip is checked and planned again, and one charger is reserved',
     `${new Date(Date.parse(ledgerNow) + days * 86_400_000).toISOString().slice(0, 10)}T09:00`;
   await page.getByRole('combobox', { name: 'Departure' }).selectOption('date');
   await page.getByLabel('Date and time').fill(inDays(20));
+  await page.getByLabel('Temperature').fill('25');
   await button(page, 'Find routes').click();
   await reserve(page);
   const onTime = await arrival.innerText();
   const count = await states(page).count();
 
-  await test.step('a late driver moves all stops on the terms shown', async () => {
+  await test.step('a short delay moves no stop', async () => {
     await button(page, 'I am running late').click();
-    await dialog(page).getByLabel('When will you arrive').selectOption({ index: 3 });
+    await expect(dialog(page)).toContainText('You would arrive in Recife');
+    await expect(dialog(page)).not.toContainText('Replaces your reservation');
+    await glance(page, 'a short delay');
+  });
+
+  await test.step('a late driver moves all stops on the terms shown', async () => {
+    const estimate = await fact(next(page), 'Estimate').innerText();
+    await dialog(page).getByLabel('When will you arrive').selectOption({ index: 6 });
     await expect(dialog(page)).toContainText('There is no fee if you confirm now');
     await expect(fact(dialog(page), 'Reserved for')).toHaveCount(count);
     const window = await fact(dialog(page), 'Reserved for').first().innerText();
@@ -216,22 +244,24 @@ test('a changed trip is checked and planned again, and one charger is reserved',
     await expect(fact(next(page), 'Maximum')).toHaveText(maximum);
     await expect(states(page)).toHaveText(Array<string>(count).fill('Reserved'));
     await expect(arrival).not.toHaveText(onTime);
+    const amountOf = (text: string) => Number(text.replace(/[^\d.]/g, ''));
+    expect(amountOf(await fact(next(page), 'Estimate').innerText())).toBeCloseTo(amountOf(estimate), 0);
   });
   const planned = await arrival.innerText();
 
   await test.step('a longer stay warns, and the later stops move', async () => {
     await button(next(page), 'Add time or energy').click();
     await dialog(page).getByRole('radio').last().check();
-    await expect(dialog(page).getByRole('alert')).toContainText('too late to charge');
+    await expect(dialog(page)).toContainText('if you then also change other stops');
     await glance(page, 'a stay that is too long');
     await button(page, 'Confirm change').click();
-    await expect(button(page, 'Move stops')).toBeVisible();
+    await expect(button(page, 'Review changes')).toBeVisible();
     await expect(arrival).toHaveCount(0);
     await glance(page, 'a trip that is too late');
-    await button(page, 'Move stops').click();
-    await expect(dialog(page)).toContainText('With this change, you arrive in Recife');
+    await button(page, 'Review changes').click();
+    await expect(dialog(page)).toContainText('You would arrive in Recife');
     await glance(page, 'moved stops');
-    await button(dialog(page), /^Reserve/).click();
+    await button(page, 'Confirm change').click();
     await expect(arrival).toBeVisible();
     await expect(arrival).not.toHaveText(planned);
     await expect(states(page)).toHaveText(Array<string>(count).fill('Reserved'));
@@ -248,6 +278,7 @@ test('a changed trip is checked and planned again, and one charger is reserved',
     await expect(arrival).toHaveCount(0);
     await button(page, 'Plan the rest again').click();
     await expect(page.getByText('The new plan replaces your remaining stops')).toBeVisible();
+    await expect(page.getByLabel('Temperature')).toHaveValue('25');
     await glance(page, 'a new plan');
     await button(page, 'Find routes').click();
     await reserve(page);
@@ -270,11 +301,12 @@ test('a changed trip is checked and planned again, and one charger is reserved',
     await glance(page, 'one charger');
     const charger = dialog(page).getByRole('combobox', { name: /^Charger/ });
     const first = await charger.inputValue();
+    await dialog(page).getByLabel('This is an emergency').check();
     await button(dialog(page), 'Reserve').click();
     await expect(fact(next(page), 'Reserved for')).toContainText(/0?9:00.*10:00/);
     await expect(fact(next(page), 'Estimate')).toHaveText(estimate);
     await button(page, 'I am running late').click();
-    await expect(dialog(page)).toContainText('stays reserved for longer');
+    await expect(dialog(page)).toContainText('Extends your reservation');
     await glance(page, 'running late for one stop');
     await button(page, 'Confirm change').click();
     await expect(fact(next(page), 'Reserved for')).toContainText(/0?9:00.*10:15/);
@@ -376,6 +408,92 @@ test('the second driver sees the other route first, or waits', async ({
   await first.context().close();
 });
 
+/** This van charges only with AC power, which no simulated car of the network uses. */
+async function useVan(page: Page): Promise<void> {
+  await page.addInitScript(() => location.protocol === 'about:' || localStorage.setItem(
+    'tomada.drive.vehicle',
+    JSON.stringify({
+      id: 'van', name: 'Van', batteryWh: 200_000, acPowerMaxW: 11_000, connectors: ['IEC_62196_T2'],
+      consumption: { rollingWhPerKm: 46, airWhPerKmAt100: 96, auxiliaryW: 1000 },
+      dcCurve: [0, 1000].map((socPermille) => ({ socPermille, powerW: 11_000 })),
+    }),
+  ));
+}
+
+/** Plans a trip for which the van must charge at the start. */
+async function planVan(page: Page, from: string, to: string): Promise<void> {
+  await choose(page, 'From', from);
+  await choose(page, 'To', to);
+  await page.getByLabel('Battery at departure').fill('11');
+  await page.getByRole('combobox', { name: 'Route' }).selectOption('FEWEST_STOPS');
+  await page.getByRole('combobox', { name: 'Departure' }).selectOption('12');
+  await button(page, 'Find routes').click();
+}
+
+/** Starts the charger whose page is open, and charges until the trip's page shows the energy. */
+async function chargeAdHoc(page: Page, company: Company): Promise<void> {
+  await button(page, 'Start charging').waitFor();
+  const evse = decodeURIComponent(page.url().split('#/charge/')[1] ?? '');
+  await button(page, 'Start charging').click();
+  await expect(heading(page, 'Plug in your car')).toBeVisible();
+  const car = await plugIn(company, evse);
+  try {
+    car.draw(12_000, 22_000);
+    await expect(page.getByText('12.0 kWh', { exact: true })).toBeVisible();
+    await expect(page.getByText(/^Charge to \d+% here/)).toBeInViewport();
+    await glance(page, 'an ad hoc session on a trip');
+  } finally {
+    car.unplug();
+  }
+}
+
+test('a driver who charges early has her reservation canceled', async ({ page, companies: [company] }) => {
+  await useVan(page);
+  await signIn(page, company, 'trip-early');
+  await planVan(page, 'Alagoinhas', 'Catu');
+  await reserve(page);
+  await expect(next(page)).toBeVisible();
+  const trip = page.url();
+  await page.getByRole('link', { name: 'Already there? Start early' }).click();
+  await chargeAdHoc(page, company);
+
+  await expect(heading(page, 'Charging ended')).toBeVisible();
+  await page.goto(trip);
+  await expect(states(page)).toHaveText(['Completed']);
+  expect((await legsOf(page, company)).map((each) => each.state)).toEqual(['CANCELED']);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+test('a trip without any reservation stays on the phone', async ({ page, companies: [company, owner] }) => {
+  const published = await ask(owner, '/published') as { kind: string; body: { location?: string } }[];
+  for (const { kind, body } of published) {
+    if (kind === 'PutEvse' && body.location === 'br-bbb/penedo-centro') {
+      await ask(owner, '/transactions', { kind, body: { ...body, keeps: 'NONE' } });
+    }
+  }
+  await untilCaughtUp(company, owner);
+  await useVan(page);
+  await signIn(page, company, 'trip-unreserved');
+  await planVan(page, 'Penedo', 'Propriá');
+  await expect(page.locator('.stop').first()).toContainText('Not reserved');
+  await glance(page, 'a plan without a reservation');
+  await button(page, 'Review trip').click();
+  await glance(page, 'its review');
+  await button(page, 'Save trip').click();
+  await expect(states(page)).toHaveText(['Not reserved']);
+  const trip = page.url();
+  await page.reload();
+  const start = next(page).getByRole('link', { name: 'See the price and start' });
+  await expect(start).toBeInViewport();
+  await glance(page, 'a trip without a reservation');
+  await start.click();
+  await chargeAdHoc(page, company);
+
+  await expect(heading(page, 'Charging ended')).toBeVisible();
+  await page.goto(trip);
+  await expect(states(page)).toHaveText(['Completed']);
+});
+
 /** Gives the two chargers at Praia do Forte a tariff of their own, with every kind of fee. */
 async function publishFees(owner: Company, energyMicros: number): Promise<void> {
   const id = 'br-aaa/with-fees';
@@ -404,15 +522,7 @@ async function publishFees(owner: Company, energyMicros: number): Promise<void> 
 test('a driver sees every fee, and a new price stops the reservation', async ({
   page, companies: [owner, company],
 }) => {
-  // This van charges only with AC power, so it needs those chargers.
-  await page.addInitScript(() => location.protocol === 'about:' || localStorage.setItem(
-    'tomada.drive.vehicle',
-    JSON.stringify({
-      id: 'van', name: 'Van', batteryWh: 200_000, acPowerMaxW: 11_000, connectors: ['IEC_62196_T2'],
-      consumption: { rollingWhPerKm: 46, airWhPerKmAt100: 96, auxiliaryW: 1000 },
-      dcCurve: [0, 1000].map((socPermille) => ({ socPermille, powerW: 11_000 })),
-    }),
-  ));
+  await useVan(page);
   await publishFees(owner, 1_990_000);
   await untilCaughtUp(company, owner);
   await signIn(page, company, 'trip-6');

@@ -15,6 +15,7 @@
   import { t } from './app.texts';
   import ActiveCharge from './charge/ActiveCharge.svelte';
   import ChargePoint from './charge/ChargePoint.svelte';
+  import { idOf } from './charge/contract';
   import Location from './charge/Location.svelte';
   import Nearby from './charge/Nearby.svelte';
   import { sessions } from './charge/sessions.svelte';
@@ -23,7 +24,9 @@
   import Connection from './parts/Connection.svelte';
   import Activity from './trips/Activity.svelte';
   import ActivityTabs from './trips/ActivityTabs.svelte';
-  import { isActive, journeysOf } from './trips/model';
+  import { hasUsedReservation } from './trips/changes';
+  import { watchCheck } from './trips/check.svelte';
+  import { isActive, sessionsOf } from './trips/model';
   import Requests from './trips/Requests.svelte';
   import { trips } from './trips/store.svelte';
   import Trip from './trips/Trip.svelte';
@@ -35,14 +38,17 @@
   const isSignedIn = $derived(
     driver.credential !== null && driver.state !== 'refused' && view !== 'link' && view !== 'pair');
 
-  const journeys = $derived(journeysOf(trips.all, driver.now($wallMs)));
+  const journeys = $derived(trips.journeys(driver.now($wallMs)));
   const active = $derived(journeys.find((each) => isActive(each.status)));
   /** The trip's page shows its own charges. Any other charge comes first. */
   const home = $derived.by(() => {
     const isElsewhere = [...sessions.waiting, ...sessions.charges]
-      .some(({ leg }) => !active?.stops.some((stop) => stop.leg === leg));
+      .some((each) => !sessionsOf(active?.stops ?? []).includes(idOf(each)));
     return isElsewhere ? 'charging' : active ? 'trip' : 'map';
   });
+
+  // The check cancels a reservation that an ad hoc session has used, whichever page is open.
+  watchCheck(() => journeys.find((each) => hasUsedReservation(each, driver.now($wallMs))));
 
   const pages = [
     'map', 'location', 'charge', 'scan', 'plan', 'activity', 'receipts', 'account',

@@ -19,5 +19,10 @@ export const t = texts({
   ],
   retry: ['Reconnect', 'Reconectar'],
   vehicle: ['Vehicle', 'Veículo'],
+  battery: ['Usable battery (kWh)', 'Capacidade útil da bateria (kWh)'],
+  'battery.how': [
+    'Change it for an aged battery, or for a similar car that is not listed.',
+    'Altere se a bateria estiver desgastada ou se o seu carro for parecido, mas não estiver na lista.',
+  ],
   'vehicle.choose': ['Choose your model', 'Escolha o modelo'],
 });

@@ -33,7 +33,7 @@ export type Sent<O extends Operation> = {
   [K in keyof Requests[O]]: undefined extends Requests[O][K] ? Requests[O][K] | undefined : Requests[O][K]
 };
 
-/** The schema leaves a vehicle open, and these are the fields that the app reads. */
+/** The fields of a vehicle that the app reads. */
 export interface Vehicle {
   id: string;
   name: string;
@@ -61,4 +61,5 @@ export type LegCosts = Item<Replies['costs']['legs']>;
 export type Extension = Item<LegCosts['more']>;
 export type Price = Events['price'];
 export type CheckReply = Replies['check'];
+export type StopChange = Item<CheckReply['changes']>;
 export type Alternative = Item<Events['leg-broken']['alternatives']>;

@@ -25,6 +25,8 @@ class Driver {
   state = $state<LinkState>('connecting');
   clock = $state.raw(recall('clock'));
   vehicle = $state.raw<Vehicle | null>(recall('vehicle'));
+  /** The usable battery, if it differs from the model's. */
+  ownBatteryWh = $state(recall('batteryWh'));
   socPermille = $state(recall('socPermille'));
   // Every tab sends every order, so closing the tab that placed it loses nothing.
   private readonly stored = new Stored<Order>('order', 'open', (order) => void this.send(order));
@@ -35,6 +37,10 @@ class Driver {
   /** The pending orders of all tabs. */
   get orders(): Order[] {
     return this.stored.items;
+  }
+
+  get batteryWh(): number | undefined {
+    return this.ownBatteryWh ?? this.vehicle?.batteryWh;
   }
 
   /** Connects, and follows the network, the tab's visibility and the other tabs. Call it once. */
@@ -64,9 +70,11 @@ class Driver {
   /** Reconnects without waiting for the next attempt. */
   wake = (): void => this.link?.wake();
 
-  choose(vehicle: Vehicle): void {
+  choose(vehicle: Vehicle, batteryWh = vehicle.batteryWh): void {
     this.vehicle = vehicle;
+    this.ownBatteryWh = batteryWh === vehicle.batteryWh ? null : batteryWh;
     remember('vehicle', vehicle);
+    remember('batteryWh', this.ownBatteryWh);
   }
 
   setBattery(permille: number): void {

@@ -22,14 +22,23 @@ export const Limits = {
   /** A driver is asked about a delay from this long before a window, until this long after it. */
   lateBeforeMs: 30 * 60_000,
   lateAfterMs: 30 * 60_000,
-  /** How long before its window a running ad hoc session takes the place of a stop. */
+  /** How long before a trip's departure, or else a stop's window, a session can belong to it. */
   earlyMaxMs: 12 * 3_600_000,
   /** An ended session with less energy was a failed attempt, and has not used a stop. */
   usedMinWh: 100,
+  /** A session with this share of the planned energy counts as the planned charge. */
+  plannedShareMin: 0.5,
+  /** A stop without a reservation stays open this long after its planned time. */
+  unreservedMaxMs: 12 * 3_600_000,
   /** The delays that a driver can choose from. */
   lateMinutes: [15, 30, 45, 60, 90, 120, 180],
   /** Via points of a plan. This is the node's maximum. */
   viasMax: 8,
+  /** The node's ranges for the conditions of a plan. */
+  temperatureC: { min: -40, max: 55 },
+  payloadKg: { min: 0, max: 5_000 },
+  speedKmh: { min: 20, max: 150 },
+  batteryKwh: { min: 1, max: 1_000 },
   /** Points of a route that are stored with a trip. A longer route is thinned evenly. */
   pathPointsMax: 400,
   /** The size of the itinerary that the node stores with a trip. */

@@ -9,12 +9,15 @@ export interface Memory {
   /** The ledger time that the node last sent, and the wall time of its arrival. */
   clock: { now: string; factor: number; heardMs: number } | null;
   vehicle: Vehicle | null;
+  /** The usable battery, if it differs from the model's. */
+  batteryWh: number | null;
   socPermille: number;
-  draft: Draft | null;
+  draft: Partial<Draft> | null;
 }
 
 const defaults: Memory = {
-  credential: null, boot: 0, clock: null, vehicle: null, socPermille: 800, draft: null,
+  credential: null, boot: 0, clock: null, vehicle: null, batteryWh: null, socPermille: 800,
+  draft: null,
 };
 
 export const prefix = 'tomada.drive.';

@@ -46,7 +46,7 @@
   <ChevronRight aria-hidden="true" />
 </a>
 
-<div class="card"><VehicleField /></div>
+<div class="card stack"><VehicleField /></div>
 
 <section class="card" aria-labelledby="cards">
   <h2 id="cards">{$t('cards')}</h2>

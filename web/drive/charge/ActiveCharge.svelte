@@ -5,14 +5,14 @@
   import { idOf } from './contract';
   import { sessions } from './sessions.svelte';
 
-  /** `leg` limits it to one reservation, within a page that has its own heading. */
-  const { leg }: { leg?: string | undefined } = $props();
+  /** `ids` limits it to some sessions, within a page that has its own heading. */
+  const { ids }: { ids?: string[] | undefined } = $props();
 
   const shown = $derived([...sessions.waiting, ...sessions.charges]
-    .filter((each) => leg === undefined || each.leg === leg));
+    .filter((each) => ids?.includes(idOf(each)) ?? true));
 </script>
 
 {#each shown as session, i (`${idOf(session)} ${String('at' in session)}`)}
-  <ChargeCard {session} heading={leg === undefined && i === 0 ? 'h1' : 'h2'} />
-  {#if leg === undefined}<div><ReportFault evse={session.evse} /></div>{/if}
+  <ChargeCard {session} heading={ids === undefined && i === 0 ? 'h1' : 'h2'} />
+  {#if ids === undefined}<div><ReportFault evse={session.evse} /></div>{/if}
 {/each}

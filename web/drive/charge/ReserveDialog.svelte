@@ -37,7 +37,7 @@
     evses.flatMap((evse) => evse.connectors.map((connector) => ({ evse, connector }))));
   const zone = zoneOf(plugs[0] && { evse: plugs[0].evse.id });
   const { standard } = load('filters', { standard: '' });
-  const batteryKwh = Math.ceil((driver.vehicle?.batteryWh ?? 40_000) / 1000);
+  const batteryKwh = Math.ceil((driver.batteryWh ?? 40_000) / 1000);
 
   /** The driver's own choice. Until there is one, the dialog chooses. */
   let picked = $state<number>();

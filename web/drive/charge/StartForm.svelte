@@ -26,7 +26,7 @@
   const { evse, status }: { evse: Evse; status: string } = $props();
 
   const id = $props.id();
-  const batteryKwh = Math.ceil((driver.vehicle?.batteryWh ?? 0) / 1000);
+  const batteryKwh = Math.ceil((driver.batteryWh ?? 0) / 1000);
   const { standard } = load('filters', { standard: '' });
   const usual = load('energy', { kwh: Math.max(ChargeLimits.energyMinKwh, batteryKwh || 40) });
   let kwh = $state(usual.kwh);

@@ -5,7 +5,9 @@ import { idOf, type Progress, type SessionId, type StartRequest, type Waiting } 
 import { ChargeLimits } from './limits';
 import { load, save } from './storage';
 
-const none = { charges: [] as Progress[], waiting: [] as Waiting[], stopped: [] as string[] };
+const none = {
+  charges: [] as Progress[], recent: [] as Progress[], waiting: [] as Waiting[], stopped: [] as string[],
+};
 
 class Sessions {
   /** `charges` has the running ones, and ended ones until the driver dismisses them. */
@@ -16,8 +18,7 @@ class Sessions {
   private starting = '';
 
   /** The latest sessions, including dismissed ones. */
-  recent = $state.raw<Progress[]>([]);
-
+  readonly recent = $derived(this.state.recent);
   readonly charges = $derived(this.state.charges);
   readonly running = $derived(this.charges.filter((each) => !each.ended));
   /** Remote starts that wait for the car. */
@@ -31,10 +32,7 @@ class Sessions {
     driver.on('online', () => void this.read());
     driver.on('progress', (progress: Progress) => this.take(progress));
     driver.on('price', refresh);
-    driver.on('signOut', () => {
-      this.recent = [];
-      this.update(none);
-    });
+    driver.on('signOut', () => this.update(none));
     document.addEventListener('visibilitychange', refresh);
     setInterval(() => this.isShown && refresh(), ChargeLimits.sessionsPeriodMs);
     refresh();
@@ -99,7 +97,7 @@ class Sessions {
     if (!body) {
       return;
     }
-    this.recent = body.sessions;
+    this.update({ recent: body.sessions });
     body.sessions.forEach((each) => this.take(each));
     if (before !== this.changes) {
       return;
@@ -128,10 +126,14 @@ class Sessions {
     // After a failed attempt, a reservation waits again although an earlier session has ended.
     const start = this.waiting.find((each) => idOf(each) === id
       && !(each.leg && progress.ended && progress.at < each.requestedAt));
-    if (isLate || (progress.ended && !known && !start)) {
+    if (isLate) {
       return;
     }
-    this.recent = [progress, ...this.recent.filter((each) => idOf(each) !== id)];
+    const older = this.recent.filter((each) => idOf(each) !== id || each.startedAt !== progress.startedAt);
+    this.update({ recent: isSilent && !progress.ended ? older : [progress, ...older] });
+    if (progress.ended && !known && !start) {
+      return;
+    }
     const others = this.charges.filter((each) => each !== known);
     this.update({
       charges: (isSilent ? others : [progress, ...others])

@@ -3,6 +3,7 @@
   import { readVehicles } from '../cars';
   import type { Vehicle } from '../contract';
   import { driver } from '../driver.svelte';
+  import { Limits } from '../limits';
 
   let models = $state.raw<Vehicle[]>([]);
   readVehicles().then((all) => (models = all), () => {});
@@ -18,6 +19,12 @@
       driver.choose(model);
     }
   }
+
+  /** An empty or impossible size goes back to the model's. */
+  function resize(input: HTMLInputElement, vehicle: Vehicle) {
+    driver.choose(vehicle, input.validity.valid ? Math.round(input.valueAsNumber * 1000) : undefined);
+    input.valueAsNumber = (driver.batteryWh ?? 0) / 1000;
+  }
 </script>
 
 <label class="field">
@@ -31,3 +38,18 @@
     {#each vehicles as each (each.id)}<option value={each.id}>{each.name}</option>{/each}
   </select>
 </label>
+{#if driver.vehicle}
+  {@const vehicle = driver.vehicle}
+  <label class="field">
+    <span>{$t('battery')}</span>
+    <input
+      type="number"
+      required
+      step="any"
+      {...Limits.batteryKwh}
+      value={(driver.batteryWh ?? 0) / 1000}
+      onchange={(event) => resize(event.currentTarget, vehicle)}
+    />
+    <small>{$t('battery.how')}</small>
+  </label>
+{/if}

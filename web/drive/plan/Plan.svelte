@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { money, visible } from '../../shared/format';
+  import { energy, visible } from '../../shared/format';
   import { formatDistance } from '../../shared/map/geo';
   import { snappedText } from '../../shared/map/noPlan';
   import { language, wallMs } from '../../shared/reader';
@@ -11,14 +11,14 @@
   import { driver } from '../driver.svelte';
   import { network } from '../network.svelte';
   import { openStops } from '../trips/changes';
-  import { duration } from '../trips/format';
-  import { journeyOf, rootOf } from '../trips/model';
+  import { amounts, duration } from '../trips/format';
+  import { batteryOf } from '../trips/model';
   import Navigate from '../trips/Navigate.svelte';
   import Options from '../trips/Options.svelte';
   import { journeyName, routeName, sceneOf, spotOf, zoneOf } from '../trips/places';
   import { trips } from '../trips/store.svelte';
   import WithMap from '../trips/WithMap.svelte';
-  import { pathOf, swapped } from './itinerary';
+  import { isReservable, pathOf, swapped, totalsOf } from './itinerary';
   import { t } from './plan.texts';
   import PlanForm from './PlanForm.svelte';
   import { planner } from './planner.svelte';
@@ -31,13 +31,11 @@
   let isReviewing = $state(false);
   const results = $derived(planner.results);
   const plan = $derived(results?.plans[planner.chosen]);
-  const isLate = $derived(Date.parse(plan?.stops[0]?.window.from ?? '') < driver.now($wallMs));
+  const isLate = $derived(
+    Date.parse(plan?.stops.find(isReservable)?.window.from ?? '') < driver.now($wallMs));
   const isReserving = $derived(trips.orders.some((each) => each.body.journey && !each.body.wait));
   /** The address names the trip that the new plan replaces, if any. */
-  const old = $derived.by(() => {
-    const trip = rootOf($address.parts[1] ?? '', trips.all);
-    return trip && journeyOf(trip, trips.all, driver.now($wallMs));
-  });
+  const old = $derived(trips.journey($address.parts[1] ?? '', driver.now($wallMs)));
   const replaced = $derived(openStops(old?.stops ?? [], driver.now($wallMs)));
   const canSearch = $derived(planner.draft.from && planner.draft.to && driver.vehicle
     && driver.state === 'online' && !planner.isSearching);
@@ -89,6 +87,17 @@
       {/if}
     </PageHeader>
     {#if results}
+      {@const request = results.journey.plan}
+      {#if request.temperatureC !== undefined}
+        <p class="soft small">
+          {$t('assumed', {
+            temperature: request.temperatureC,
+            load: request.payloadKg ?? 0,
+            speed: request.speedMaxKmh ?? 0,
+            battery: energy(batteryOf(request), $language),
+          })}
+        </p>
+      {/if}
       {#each results.snapped.filter((each) => each.distanceM > noticeableM) as each, i (i)}
         <p class="note small">{snappedText(each, $language)}</p>
       {/each}
@@ -105,7 +114,7 @@
       {#snippet children(each)}
         <span class="row spread">
           <strong>{duration(Date.parse(each.arrival) - Date.parse(each.departure))}</strong>
-          {#if each.stops.length > 0}{$t('about', { price: money(each.price, $language) })}{/if}
+          {#if each.stops.length > 0}{$t('about', { price: $amounts(totalsOf(each)) })}{/if}
         </span>
         <span class="soft small">
           {$t('arrive', { time: $hour(each.arrival, zoneOf(each.stops.at(-1))) })} ·
@@ -148,11 +157,13 @@
       type="button"
       class="button primary large"
       disabled={isReserving || driver.state !== 'online'}
-      onclick={() => (isReviewing = true)}>{$t('review')}</button
+      onclick={() => (isReviewing = true)}
     >
+      {$t(plan.stops.some(isReservable) ? 'review' : 'review.unreserved')}
+    </button>
   {/if}
 {/snippet}
 
 {#if isReviewing && results && plan}
-  <Review {plan} {results} {replaced} close={() => (isReviewing = false)} />
+  <Review {plan} {results} {replaced} ends={old?.trip.id} close={() => (isReviewing = false)} />
 {/if}

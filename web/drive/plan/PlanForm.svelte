@@ -4,18 +4,27 @@
   import X from '@lucide/svelte/icons/x';
   import PlaceSearch from '../../shared/map/PlaceSearch.svelte';
   import { noPlanText } from '../../shared/map/noPlan';
-  import { language } from '../../shared/reader';
+  import { language, wallMs } from '../../shared/reader';
   import { driver } from '../driver.svelte';
   import { Limits } from '../limits';
   import VehicleField from '../parts/VehicleField.svelte';
   import { rejectionText } from '../rejections';
   import { duration } from '../trips/format';
   import BatterySlider from './BatterySlider.svelte';
+  import { temperatureOf } from './draft';
   import { t } from './plan.texts';
   import { planner } from './planner.svelte';
 
   const objectives = ['FASTEST', 'CHEAPEST', 'FEWEST_STOPS'] as const;
   const draft = $derived(planner.draft);
+
+  const temperatureC = $derived(temperatureOf(draft, driver.now($wallMs)));
+  /** The preset must not come back while the driver has emptied the field to type. */
+  let isEmptied = $state(false);
+
+  function setTemperature(value: number | null) {
+    [draft.temperatureC, isEmptied] = [value, value === null];
+  }
 
   function reverse() {
     [draft.from, draft.to] = [draft.to, draft.from];
@@ -109,6 +118,26 @@
         <input type="datetime-local" required bind:value={planner.draft.date} />
       </label>
     {/if}
+    <div class="conditions">
+      <label class="field">
+        <span>{$t('temperature')}</span>
+        <input
+          type="number"
+          {...Limits.temperatureC}
+          placeholder={String(temperatureC)}
+          bind:value={() => (isEmptied ? null : temperatureC), setTemperature}
+        />
+      </label>
+      <label class="field">
+        <span>{$t('payload')}</span>
+        <input type="number" required {...Limits.payloadKg} bind:value={planner.draft.payloadKg} />
+      </label>
+      <label class="field">
+        <span>{$t('speed')}</span>
+        <input type="number" required {...Limits.speedKmh} bind:value={planner.draft.speedMaxKmh} />
+      </label>
+    </div>
+    <p class="soft small">{$t('conditions.how')}</p>
     <details open={planner.failure !== null}>
       <summary>{$t('more')}</summary>
       <div class="group">
@@ -150,6 +179,13 @@
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: 0.8rem;
+  }
+
+  .conditions {
+    display: grid;
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+    align-items: end;
+    gap: 0.6rem;
   }
 
   .link {

@@ -4,12 +4,15 @@
   import { money, sumsOf } from '../../shared/format';
   import { language } from '../../shared/reader';
   import { resource } from '../../shared/resource.svelte';
+  import { go, link } from '../../shared/router';
   import Dialog from '../../shared/ui/Dialog.svelte';
   import type { Plan } from '../contract';
+  import { driver } from '../driver.svelte';
   import Cancellations from '../trips/Cancellations.svelte';
   import { replacing } from '../trips/changes';
   import Charger from '../trips/Charger.svelte';
   import Emergency from '../trips/Emergency.svelte';
+  import { amounts } from '../trips/format';
   import type { ShownStop } from '../trips/model';
   import Offer from '../trips/Offer.svelte';
   import { spotOf } from '../trips/places';
@@ -17,25 +20,29 @@
   import { trips } from '../trips/store.svelte';
   import { preview } from '../trips/terms';
   import { t as tripText } from '../trips/trips.texts';
-  import { itineraryOf, legsOf, type Allowance } from './itinerary';
+  import Unreserved from '../trips/Unreserved.svelte';
+  import { isReservable, itineraryOf, legsOf, totalsOf, type Allowance } from './itinerary';
   import { t } from './plan.texts';
-  import type { Results } from './planner.svelte';
+  import { planner, type Results } from './planner.svelte';
 
   interface Props {
     plan: Plan;
     results: Results;
     /** The stops of an earlier plan that this one replaces. */
     replaced: ShownStop[];
+    /** The trip of that plan. */
+    ends: string | undefined;
     close: () => void;
   }
-  const { plan, results, replaced, close }: Props = $props();
+  const { plan, results, replaced, ends, close }: Props = $props();
 
   let allowance = $state<Allowance>('margin');
   let priority = $state<'EMERGENCY'>();
+  const reservable = $derived(plan.stops.filter(isReservable));
   const offered = resource(async () => {
     const asked = allowance;
-    const legs = legsOf(plan.stops, results.journey.plan.vehicle.batteryWh, asked);
-    return { asked, result: await untrack(() => preview(legs)) };
+    const legs = legsOf(plan, results.journey.plan, asked);
+    return { asked, result: legs.length > 0 ? await untrack(() => preview(legs)) : { terms: [] } };
   });
   // The terms of the previous choice must not be shown or reserved while the new ones load.
   const result = $derived(offered.data?.asked === allowance ? offered.data.result : undefined);
@@ -46,8 +53,13 @@
   function act() {
     const { journey, places } = results;
     const legs = terms.map((each) => each.leg);
-    const itinerary = itineraryOf(plan, places, journey.plan, legs, spotOf);
-    if (replaced.length > 0) {
+    const nowMs = driver.now(Date.now());
+    const itinerary = { ...itineraryOf(plan, places, journey.plan, legs, nowMs, spotOf), ends };
+    if (legs.length === 0) {
+      trips.cancel(replaced);
+      go(link(['trips', trips.keep(itinerary)]));
+      planner.show(null);
+    } else if (replaced.length > 0) {
       const { target, releases } = replacing(replaced, replaced);
       trips.place('replace', { ...target, legs, journey, priority, itinerary: { ...itinerary, releases } });
     } else {
@@ -58,40 +70,51 @@
 </script>
 
 <Dialog
-  title={$t('review.title')}
-  confirm={$t('reserve', { n: plan.stops.length })}
-  ready={terms.length > 0}
+  title={$t(reservable.length > 0 ? 'review.title' : 'review.unreserved')}
+  confirm={reservable.length > 0 ? $t('reserve', { n: reservable.length }) : $t('save')}
+  ready={terms.length === reservable.length}
   {act}
   {close}
 >
   <dl>
-    <div><dt>{$t('total.estimate')}</dt><dd>{money(plan.price, $language)}</dd></div>
-    <div>
-      <dt>{$t('total.max')}</dt>
-      <dd>{maximum.map((each) => money(each, $language)).join(' + ') || '…'}</dd>
-    </div>
+    <div><dt>{$t('total.estimate')}</dt><dd>{$amounts(totalsOf(plan))}</dd></div>
+    {#if reservable.length > 0}
+      <div>
+        <dt>{$t(reservable.length < plan.stops.length ? 'total.reserved' : 'total.max')}</dt>
+        <dd>{$amounts(maximum) || '…'}</dd>
+      </div>
+    {/if}
   </dl>
-  <p class="soft small">{$t('review.how')}</p>
-  {#if hasNoFees}<p class="soft small">{$t('review.noFees')}</p>{/if}
-  <label class="field">
-    <span>{$t('allowance')}</span>
-    <select bind:value={allowance}>
-      <option value="margin">{$t('allowance.margin')}</option>
-      <option value="battery">{$t('allowance.battery')}</option>
-    </select>
-    <small>{$tripText('limit.how')}</small>
-  </label>
-  <Previewed data={result} error={offered.error} />
-  {#each terms as each, i (i)}
+  {#if reservable.length > 0}
+    <p class="soft small">{$t('review.how')}</p>
+    {#if hasNoFees}<p class="soft small">{$t('review.noFees')}</p>{/if}
+    <label class="field">
+      <span>{$t('allowance')}</span>
+      <select bind:value={allowance}>
+        <option value="margin">{$t('allowance.margin')}</option>
+        <option value="battery">{$t('allowance.battery')}</option>
+      </select>
+      <small>{$tripText('limit.how')}</small>
+    </label>
+    <Previewed data={result} error={offered.error} />
+  {:else}
+    <p class="soft small">{$t('save.how')}</p>
+  {/if}
+  {#each plan.stops as stop, i (i)}
+    {@const offer = terms[reservable.indexOf(stop)]}
     <section>
       <div>
-        <h3>{i + 1}. {spotOf(each.leg).name}</h3>
-        <Charger evse={each.leg.evse} />
+        <h3>{i + 1}. {spotOf(stop).name}</h3>
+        <Charger evse={stop.evse} />
       </div>
-      <Offer terms={each} estimate={plan.stops[i]?.price} hidesNoFee={hasNoFees} />
+      {#if offer}
+        <Offer terms={offer} estimate={stop.price} hidesNoFee={hasNoFees} />
+      {:else if !isReservable(stop)}
+        <p><Unreserved />{$t('about', { price: money(stop.price, $language) })}</p>
+      {/if}
     </section>
   {/each}
-  <Emergency bind:priority />
+  {#if reservable.length > 0}<Emergency bind:priority />{/if}
   <Cancellations stops={replaced} isReplaced />
 </Dialog>
 

@@ -10,6 +10,8 @@
   import { duration, percent } from '../trips/format';
   import type { Places } from '../trips/model';
   import { spotOf, zoneOf } from '../trips/places';
+  import Unreserved from '../trips/Unreserved.svelte';
+  import { isReservable } from './itinerary';
   import { t } from './plan.texts';
 
   interface Props {
@@ -81,6 +83,7 @@
         <strong>{spotOf(stop).name}</strong><span>{$hour(stop.arrival, zoneOf(stop), hasZones)}</span>
       </p>
       <Charger evse={stop.evse} />
+      {#if !isReservable(stop)}<Unreserved />{/if}
       <p class="line">
         <span class="battery">
           <Battery aria-hidden="true" />
@@ -105,6 +108,7 @@
               <p>
                 {spotOf(other).name}
                 <Charger evse={other.evse} />
+                {#if !isReservable(other)}<Unreserved />{/if}
                 <span class="soft small">
                   {$t('about', { price: money(other.price, $language) })} · {shift(other)}
                 </span>

@@ -13,6 +13,19 @@ export const t = texts({
   swap: ['Reverse route', 'Inverter rota'],
   'battery.start': ['Battery at departure', 'Bateria na partida'],
   'battery.end': ['Battery on arrival, at least', 'Bateria mínima na chegada'],
+  temperature: ['Temperature (°C)', 'Temperatura (°C)'],
+  payload: ['Load (kg)', 'Peso extra (kg)'],
+  speed: ['Top speed (km/h)', 'Velocidade máx. (km/h)'],
+  'conditions.how': [
+    'The preset temperature is a cautious guess for the season, not a forecast. The load is your '
+      + 'passengers and luggage.',
+    'A temperatura sugerida é uma estimativa prudente para a época, não uma previsão. O peso extra '
+      + 'inclui passageiros e bagagem.',
+  ],
+  assumed: [
+    'Planned for {temperature} °C, a load of {load} kg, at most {speed} km/h and a battery of {battery}.',
+    'Planejado para {temperature} °C, {load} kg de peso extra, no máximo {speed} km/h e bateria de {battery}.',
+  ],
   more: ['More options', 'Mais opções'],
   'battery.reserve': ['Lowest battery on the way', 'Bateria mínima no caminho'],
   waitMax: ['Longest wait for a charger', 'Espera máxima por um carregador'],
@@ -73,6 +86,13 @@ export const t = texts({
   review: ['Review and reserve', 'Revisar e reservar'],
   'review.title': ['Review your reservation', 'Revise sua reserva'],
   reserve: ['Reserve {n|# stop|# stops}', 'Reservar {n|# parada|# paradas}'],
+  'review.unreserved': ['Review trip', 'Revisar viagem'],
+  save: ['Save trip', 'Salvar viagem'],
+  'save.how': [
+    'Nothing is reserved, so this trip is saved only on this device.',
+    'Nada será reservado, por isso a viagem fica salva só neste aparelho.',
+  ],
+  'total.reserved': ['Maximum for reserved stops', 'Máximo das paradas reservadas'],
   'total.estimate': ['Estimated total', 'Total estimado'],
   'total.max': ['Maximum total', 'Total máximo'],
   'review.how': [

@@ -5,10 +5,10 @@ import { localInput } from '../../shared/zones';
 import type { Journey, Plan, PlanRequest, Reply } from '../contract';
 import { driver } from '../driver.svelte';
 import { recall, remember } from '../memory';
-import { lastUsed, type Checked } from '../trips/changes';
-import type { Journey as ShownJourney, Places } from '../trips/model';
+import { leftWith, type Checked } from '../trips/changes';
+import { lastUsed, type Journey as ShownJourney, type Places } from '../trips/model';
 import { spotOf } from '../trips/places';
-import { emptyDraft } from './draft';
+import { draftOf, leaveMsOf, temperatureOf } from './draft';
 import { distinct } from './itinerary';
 
 export interface Results {
@@ -21,7 +21,7 @@ export interface Results {
 const minuteMs = 60_000;
 
 class Planner {
-  draft = $state(recall('draft') ?? emptyDraft());
+  draft = $state(draftOf(recall('draft')));
   results = $state.raw<Results | null>(null);
   chosen = $state(0);
   isSearching = $state(false);
@@ -29,7 +29,7 @@ class Planner {
 
   constructor() {
     driver.on('signOut', () => {
-      [this.draft, this.isSearching] = [emptyDraft(), false];
+      [this.draft, this.isSearching] = [draftOf(), false];
       this.show(null);
     });
   }
@@ -47,7 +47,7 @@ class Planner {
       const { name, at } = used ? spotOf(used) : route.from;
       const left = used && checked?.stops[0];
       const leaveMs = Date.parse(used ? left?.departure ?? '' : route.departure);
-      const usual = emptyDraft();
+      const usual = draftOf();
       this.draft = {
         from: used ? (at ? { id: `${at.latitude},${at.longitude}`, name, at } : null) : route.from,
         to: route.to,
@@ -58,14 +58,19 @@ class Planner {
         reserveSocPermille: request?.reserveSocPermille ?? usual.reserveSocPermille,
         waitMinutes: request?.waitMaxMs ? request.waitMaxMs / minuteMs : usual.waitMinutes,
         objective: this.draft.objective,
+        temperatureC: request?.temperatureC ?? null,
+        payloadKg: request?.payloadKg ?? this.draft.payloadKg,
+        speedMaxKmh: request?.speedMaxKmh ?? this.draft.speedMaxKmh,
         ...(leaveMs > driver.now(Date.now())
           ? { leave: 'date', date: localInput(leaveMs) }
           : { leave: 0, date: '' }),
       };
-      const permille = used ? (left ?? used.planned)?.departureSocPermille : request?.startSocPermille;
+      const permille = used
+        ? left?.departureSocPermille ?? leftWith(used, request)
+        : request?.startSocPermille;
       driver.setBattery(Math.floor((permille ?? driver.socPermille) / 10) * 10);
       if (request) {
-        driver.choose(request.vehicle);
+        driver.choose(request.vehicle, request.batteryWh);
       }
       remember('draft', $state.snapshot(this.draft));
     }
@@ -83,9 +88,7 @@ class Planner {
     remember('draft', draft);
     const vias = draft.vias
       .flatMap(({ place, stayMinutes }) => place ? { place, stayMinutes } : []);
-    const leaveMs = leave === 'date'
-      ? Date.parse(draft.date)
-      : driver.now(Date.now()) + leave * 60 * minuteMs;
+    const nowMs = driver.now(Date.now());
     const request: PlanRequest = {
       from: from.id,
       to: to.id,
@@ -96,7 +99,13 @@ class Planner {
       waitMaxMs: draft.waitMinutes * minuteMs,
       vehicle: driver.vehicle,
       objective: draft.objective,
-      ...(leave !== 0 && !Number.isNaN(leaveMs) && { departure: new Date(leaveMs).toISOString() }),
+      temperatureC: temperatureOf(draft, nowMs),
+      payloadKg: draft.payloadKg,
+      speedMaxKmh: draft.speedMaxKmh,
+      allowUnreserved: true,
+      mixCurrencies: true,
+      ...(driver.ownBatteryWh !== null && { batteryWh: driver.ownBatteryWh }),
+      ...(leave !== 0 && { departure: new Date(leaveMsOf(draft, nowMs)).toISOString() }),
     };
     this.isSearching = true;
     const reply = await driver.ask('plan', request);

@@ -1,16 +1,21 @@
 import { describe, expect, test, vi } from 'vitest';
+import { noPlanText } from '../../shared/map/noPlan';
 import { language } from '../../shared/reader';
 import { get } from 'svelte/store';
 import type { Plan, Stop as PlanStop } from '../contract';
-import { distinct, itineraryOf, legsOf, swapped } from '../plan/itinerary';
+import { cautiousC, draftOf, temperatureOf } from '../plan/draft';
+import { distinct, itineraryOf, legsOf, swapped, totalsOf } from '../plan/itinerary';
 import { rejectionText } from '../rejections';
 import { Stored } from '../stored.svelte';
-import { checkOf, isChanged, movesOf, replacing } from '../trips/changes';
+import {
+  changesOf, checkOf, hasUsedReservation, isChanged, leftWith, moveOf, replacing, stillHolds,
+} from '../trips/changes';
 import { cancellationText } from '../trips/format';
-import { arrivalsAt, isAtRisk, lateStops, stayMsOf, stillHolds, usedAdHoc } from '../trips/late';
+import { arrivalsAt, isAtRisk, lateStops } from '../trips/late';
 import {
   journeyOf, journeysOf, merge, nextStop, statusOf, withRecord, type Stop, type Trip, usefulLimits,
 } from '../trips/model';
+import { withVisits, type Charge } from '../trips/visits';
 
 const brl = (amount: number) => ({ amount, currency: 'BRL' });
 const at = (hour: number) => Date.UTC(2026, 10, 23, hour);
@@ -22,6 +27,14 @@ const stop = (leg: string, from: number, more: Partial<Stop> = {}): Stop => ({
 });
 const trip = (id: string, legs: Stop[], more: Partial<Trip> = {}): Trip =>
   ({ id, state: 'CONFIRMED', legs, ...more });
+const shownStop = (leg: string, from: number) => ({ ...stop(leg, from), planned: undefined, origin: leg });
+const siteOf = (evse: string) => evse.slice(0, 6);
+const session = (from: number, more: Partial<Charge> = {}): Charge => ({
+  evse: 'br-bbb/two', authorization: `s${from}`, startedAt: iso(from),
+  at: new Date(at(from) + 1_800_000).toISOString(), ended: true, energyWh: 20_000, ...more,
+});
+const visited = (first: Trip, charges: Charge[], now = 9) =>
+  journeyOf(first, [first], at(now), (each, stops) => withVisits(each, stops, charges, siteOf));
 
 const place = { id: 'recife', name: 'Recife', at: { latitude: -8, longitude: -35 } };
 const places = { from: place, to: place, vias: [] };
@@ -37,14 +50,14 @@ test('a delay moves the stops ahead, and is offered shortly before and after a w
   const legsAt = (now: number) => lateStops(stops, at(now)).map((each) => each.leg).join();
   expect([6, 11, 12].map(legsAt)).toEqual(['a/3,a/5', 'a/3,a/5', 'a/5']);
 
-  const next = { ...stop('a/3', 10), planned: undefined };
+  const next = shownStop('a/3', 10);
   expect([at(9), at(10) - 20 * 60_000].map((now) => isAtRisk(next, now))).toEqual([false, true]);
   expect([9, 11].map((now) => arrivalsAt(next, at(now))[3])).toEqual([iso(11), iso(12)]);
 });
 
 describe('a delay', () => {
-  const first = { ...stop('a/1', 10), planned: undefined };
-  const second = { ...stop('a/2', 14), planned: undefined };
+  const first = shownStop('a/1', 10);
+  const second = shownStop('a/2', 14);
 
   test.each([
     [{}, 'a/2'],
@@ -55,26 +68,26 @@ describe('a delay', () => {
   ])('after the ad hoc session %o moves %s', (more, legs) => {
     const charge =
       { evse: 'br-bbb/two', startedAt: iso(8), at: iso(10), ended: true, energyWh: 9000, ...more };
-    const used = usedAdHoc([first, second], [charge], (evse) => evse.slice(0, 6));
-    expect(lateStops([first, second], at(10), used).map((each) => each.leg).join()).toBe(legs);
+    const { stops } = visited(trip('a', [first, second]), [charge]);
+    expect(lateStops(stops, at(10)).map((each) => each.leg).join()).toBe(legs);
   });
 
   test('moves nothing while a stop has failed', () => {
     expect(lateStops([first, { ...second, state: 'BROKEN', alternatives: [] }], at(9))).toEqual([]);
   });
 
-  test('keeps the length that was first reserved', () => {
-    const planned = { name: '', address: '', reserved: { until: iso(11), energyWh: 20_000 } };
-    const extended = { ...first, window: { from: iso(10), until: iso(12) }, planned };
-    expect([[extended], [extended, second], [first]].map(stayMsOf))
-      .toEqual([3_600_000, undefined, undefined]);
+  test('is offered from the planned arrival, and then from the reported one', () => {
+    const planned = { ...first, planned: { name: '', address: '', arrival: iso(11) } };
+    const reported = { ...planned, note: { late: { arrival: iso(13), at: iso(9) } } };
+    expect([planned, reported].map((each) => arrivalsAt(each, at(9))[3])).toEqual([iso(12), iso(14)]);
   });
 
   test('is not confirmed after its fee has risen', () => {
-    const leg = { evse: first.evse, window: hour(12), energyWh: 20_000 };
-    const offer = (fee: number) => ({ moves: [{ leg, fee: brl(fee) }] });
-    expect([offer(0), offer(1), { moves: [] }, undefined].map((each) => stillHolds(offer(0), each)))
-      .toEqual([true, false, false, false]);
+    const move = { leg: 'a/1', action: 'MOVE', fee: brl(5), noShowFee: brl(9) } as const;
+    const fresh = [{}, { fee: brl(4) }, { fee: brl(6) }, { noShowFee: brl(10) }, { leg: 'a/2' }];
+    expect(fresh.map((each) => stillHolds([move], [{ ...move, ...each }])))
+      .toEqual([true, true, false, false, false]);
+    expect(stillHolds([move], [])).toBe(false);
   });
 });
 
@@ -117,9 +130,11 @@ describe('a trip', () => {
     expect(shown(broken, replacement)).toEqual([['reserved', 'b/1', 'a/2']]);
   });
 
-  test('still shows a replaced stop that cost a fee', () => {
+  test('still shows a replaced stop that cost a fee, but not as a no-show', () => {
     const late = trip('a', [stop('a/1', 10, { state: 'UNUSED', fee: brl(500) })]);
     expect(shown(late, replacement)).toEqual([['reserved', 'a/1', 'b/1']]);
+    expect(journeyOf(late, [late, replacement], at(12)).stops.map((each) => statusOf(each, at(12)))[0])
+      .toBe('moved');
   });
 
   test.each<[string, Partial<Stop>[]]>([
@@ -175,7 +190,7 @@ describe('a change', () => {
   };
 
   test.each<[Partial<Stop>, boolean]>([
-    [{}, false], [{ state: 'FULFILLED' }, false], [{ state: 'CANCELED' }, true],
+    [{}, false], [{ state: 'FULFILLED' }, true], [{ state: 'CANCELED' }, true],
     [{ energyWh: 30_000 }, true], [{ window: { from: iso(10), until: iso(12) } }, true],
   ])('to %j outdates the planned arrival: %s', (change, expected) => {
     expect(isChanged(journey(root([change])), at(9))).toBe(expected);
@@ -184,40 +199,102 @@ describe('a change', () => {
   test('is checked from the last used stop, with what was added and without what was canceled', () => {
     const more = { energyWh: 25_000 };
     const longer = { ...more, state: 'CHARGING', window: { from: iso(10), until: iso(12) } };
-    expect(checkOf(journey(root([longer, { state: 'CANCELED' }, more])), at(10))?.request).toMatchObject({
+    const staying = { ...root([longer, { state: 'CANCELED' }, more]), notes: { 'a/1': { stayUntil: iso(12) } } };
+    expect(checkOf(journey(staying), at(10))?.request).toMatchObject({
       started: true,
       plan: { startSocPermille: 120 },
-      stops: [{ extraWh: 0, stayUntil: iso(12) }, { window: hour(14), extraWh: 5000 }],
+      stops: [{ leg: 'a/1', extraWh: 0, stayUntil: iso(12) }, { leg: 'a/3', window: hour(14), extraWh: 5000 }],
     });
   });
 
   test('of a trip without a stored plan is not checked, and its limit is no estimate', () => {
     const old = journey(root([], false));
     expect(checkOf(old, at(9))).toBeUndefined();
-    const [move] = old.stops.flatMap((each) => movesOf(old, null, { stop: each, by }));
-    expect(move).toMatchObject({ leg: { window: hour(11) }, planned: { price: undefined } });
+    const [move] = old.stops.flatMap((each) => changesOf(old, null, at(9), { stop: each, by }));
+    expect(move).toMatchObject({ to: { window: hour(11) }, planned: { price: undefined } });
   });
 
-  test('reserves only the stops that the node priced, and cancels what the ledger cannot replace', () => {
-    const shown = journey(root([]));
-    const found = (from: number) => ({
-      evse: 'br-ccc/two', window: hour(from), arrivalSocPermille: 110, departure: iso(from + 1),
-      departureSocPermille: 700, energyWh: 23_000,
+  test('that made room for a delay does not make the driver stay longer', () => {
+    const extended = root([{ window: { from: iso(10), until: iso(12) } }]);
+    expect(checkOf(journey(extended), at(9))?.request.stops[0]).not.toHaveProperty('stayUntil');
+  });
+
+  test('for a delay includes the stop that was just missed, and is remembered until a session', () => {
+    const late = journey(root([]));
+    const delay = { stops: lateStops(late.stops, at(11)), arrival: iso(12) };
+    expect(checkOf(late, at(11), { delay })?.request.stops)
+      .toMatchObject([{ leg: 'a/1', arrival: iso(12) }, { leg: 'a/2' }, { leg: 'a/3' }]);
+    const reported = { ...root([]), notes: { 'a/2': { late: { arrival: iso(13), at: iso(9) } } } };
+    expect([[], [session(10, { leg: 'a/1' })]]
+      .map((charges) => checkOf(visited(reported, charges), at(10))?.request.stops[1]?.arrival))
+      .toEqual([iso(13), undefined]);
+  });
+
+  test('follows an ad hoc session from its end, however early it was', () => {
+    const early = visited(root([]), [session(8, { socPermille: 700 })]);
+    expect(hasUsedReservation(early, at(9))).toBe(true);
+    expect(checkOf(early, at(9))?.request).toMatchObject({
+      started: true,
+      endedAt: session(8).at,
+      stops: [{ leg: 'a/1', departureSocPermille: 700 }, { leg: 'a/2' }, { leg: 'a/3' }],
     });
-    const stops = [{ ...found(11), price: brl(5356) }, { ...found(13), price: brl(1) }, found(14)];
-    const moves = movesOf(shown, { asked: shown.stops, stops });
-    expect(moves).toMatchObject([
-      { leg: { energyWh: 29_000 }, planned: { price: brl(5356), replaces: 'a/1' } },
-      { planned: { departureSocPermille: 700, replaces: 'a/2' } },
-    ]);
-    const { target, releases } = replacing(moves.map((each) => each.old), shown.stops);
+    const canceled = visited(root([{ state: 'CANCELED' }]), [session(8)]);
+    expect(canceled.stops.map((each) => statusOf(each, at(9)))).toEqual(['completed', 'reserved', 'reserved']);
+  });
+
+  test.each<[string, Charge[], string]>([
+    ['before the trip', [session(5)], ',,'],
+    ['at another location', [session(9, { evse: 'br-ccc/one' })], ',,'],
+    ['that is repeated', [session(9), session(9, { startedAt: session(9).at })], 's9 s9,,'],
+    ['on the way back', [session(9), session(12)], 's9,s12,'],
+  ])('of a round trip assigns a session %s', (_, charges, expected) => {
+    expect(visited(root([]), charges).stops.map((each) => each.visit?.sessions.join(' ')).join())
+      .toBe(expected);
+  });
+
+  test('does not revive a canceled trip for a session at one of its locations', () => {
+    const canceled = root([0, 1, 2].map(() => ({ state: 'CANCELED' })));
+    expect(visited(canceled, [session(9, { ended: false })]).status).toBe('canceled');
+  });
+
+  test('does not take a charge near home for the last stop', () => {
+    const away = { evse: 'br-ccc/one' };
+    expect(visited(root([away, away]), [session(8)]).stops.some((each) => each.visit)).toBe(false);
+  });
+
+  test.each<[string, Partial<Charge>, number]>([
+    ['the reported charge', { socPermille: 500 }, 500],
+    ['the planned charge after less energy', { energyWh: 15_400 }, 680],
+    ['what a short session added', { energyWh: 4_400 }, 220],
+    ['what was added until the window ended', { energyWh: 15_400, at: iso(11) }, 470],
+  ])('starts from %s', (_, more, expected) => {
+    const { stops: [used] } = visited(root([]), [session(10, { authorization: undefined as never, leg: 'a/1', ...more })]);
+    expect(leftWith(used!, request)).toBe(expected);
+  });
+
+  test('moves one leg at a time, and keeps the estimate of the planned energy', () => {
+    const first = root([]);
+    first.itinerary!.stops[1]!.price = brl(6198);
+    const shown = journey(first);
+    const to = { evse: 'br-bbb/one', window: hour(13), energyWh: 29_000 };
+    const changes = [{ leg: 'a/2', action: 'MOVE' as const, fee: brl(0), to }];
+    const [change, ...others] = changesOf(shown, { asked: shown.stops, stops: [], changes }, at(9));
+    expect(others).toEqual([]);
+    expect(moveOf(change!, to, { name: '', address: '' })).toMatchObject({
+      trip: 'a', leg: 2, legs: [to], itinerary: { stops: [{ price: brl(6198), replaces: 'a/2' }] },
+    });
+  });
+
+  test('cancels what the ledger cannot replace', () => {
+    const shown = journey(root([]));
+    const { target, releases } = replacing(shown.stops.slice(0, 2), shown.stops);
     expect([target, releases]).toEqual([{ trip: 'a', leg: 1 }, ['a/2']]);
     expect(replacing(shown.stops, shown.stops)).toEqual({ target: { trip: 'a' }, releases: [] });
 
     // A reservation that can still cost a fee stays visible.
     const moved = trip('b', [stop('b/1', 11), stop('b/2', 13)], {
       within: { trip: 'a', leg: 1 },
-      itinerary: { releases, stops: moves.map((each) => ({ name: '', address: '', ...each.planned })) },
+      itinerary: { releases, stops: ['a/1', 'a/2'].map((replaces) => ({ name: '', address: '', replaces })) },
     });
     const legs = (second: Partial<Stop>) =>
       journey(root([{ state: 'REPLACED' }, second]), moved).stops.map((each) => each.leg);
@@ -244,16 +321,48 @@ describe('a plan', () => {
 
   test('reserves a margin, but no more than a battery with its losses', () => {
     const limit = (batteryWh: number, allowance: 'margin' | 'battery') =>
-      legsOf(plan.stops, batteryWh, allowance)[0]?.energyWh;
+      legsOf(plan, { ...request, batteryWh }, allowance)[0]?.energyWh;
     expect([limit(50_000, 'margin'), limit(50_000, 'battery'), limit(15_000, 'margin')])
       .toEqual([23_000, 55_000, 17_000]);
   });
 
   test('gets the price and arrival of another charger, and can switch back', () => {
     const changed = swapped(plan, 0, 0);
-    expect(changed)
-      .toMatchObject({ price: brl(2500), arrival: iso(14), stops: [{ evse: other.evse }] });
+    expect(changed).toMatchObject({ arrival: iso(14), stops: [{ evse: other.evse }] });
+    expect(totalsOf(changed)).toEqual([brl(2500)]);
     expect(swapped(changed, 0, 0)).toEqual(plan);
+  });
+
+  const euros = { amount: 900, currency: 'EUR' };
+  const free = { ...first, evse: 'br-ccc/free', keeps: 'NONE', window: hour(12), price: euros };
+  const mixed = { ...plan, stops: [first, free, { ...first, window: hour(14) }] };
+  const tripFor = (from: Plan) => {
+    const legs = legsOf(from, request, 'margin');
+    const itinerary = itineraryOf(from, places, request, legs, at(7), () => ({ name: '', address: '' }));
+    return trip('a', legs.map((leg, i) => stop(`a/${i + 1}`, 0, leg)), { itinerary });
+  };
+
+  test('has one total for each currency', () => {
+    expect(totalsOf(mixed)).toEqual([brl(6000), euros]);
+  });
+
+  test('keeps an unreserved stop in its place, and has it checked', () => {
+    const shown = visited(tripFor(mixed), []);
+    expect(shown.trip.legs).toHaveLength(2);
+    expect(shown.stops.map((each) => statusOf(each, at(9)))).toEqual(['reserved', 'unreserved', 'reserved']);
+    expect(checkOf(shown, at(9))?.request.stops.map((each) => each.leg ?? each.unreserved))
+      .toEqual(['a/1', true, 'a/2']);
+    expect([11, 14].map((now) => nextStop(shown.stops, at(now))?.evse)).toEqual([free.evse, first.evse]);
+  });
+
+  test('without any reservation is a trip until she has charged, canceled or planned again', () => {
+    const local = tripFor({ ...plan, stops: [free] });
+    const dropped = { ...local, notes: { 'a/unreserved-1': { isDropped: true } } };
+    const next = trip('b', [], { itinerary: { stops: [], ends: 'a' } });
+    expect([
+      visited(local, []), visited(local, [session(12, { evse: free.evse })]), visited(dropped, []),
+      journeyOf(local, [local, next], at(9)), visited(local, [], 48),
+    ].map((each) => each.status)).toEqual(['unreserved', 'completed', 'canceled', 'canceled', 'ended']);
   });
 
   test('is offered once if another one reads the same', () => {
@@ -263,10 +372,29 @@ describe('a plan', () => {
 
   test('keeps its destination when its itinerary is too large for the node', () => {
     const itinerary = (name: string) =>
-      itineraryOf(plan, places, request, [], () => ({ name, address: '' }));
+      itineraryOf(plan, places, request, [], at(7), () => ({ name, address: '' }));
     expect(itinerary('e'.repeat(3000)).stops).toMatchObject([{ departureSocPermille: 460 }]);
     expect(itinerary('é'.repeat(3000))).toMatchObject({ route: { to: place }, stops: [] });
   });
+});
+
+test.each([
+  ['Berlin in January', [52.5], 0, -10], ['Berlin in July', [52.5], 6, 10],
+  ['Salvador in January', [-13], 0, 35], ['Porto Alegre in July', [-30], 6, 5],
+  ['Rome to Oslo in January', [42, 60], 0, -15],
+])('the preset for %s is cautious', (_, latitudes, month, expected) => {
+  expect(cautiousC(latitudes, Date.UTC(2027, month, 15))).toBe(expected);
+});
+
+test('a stored draft gets the presets that it lacks, and keeps all but the weather', () => {
+  expect(draftOf({ from: place })).toMatchObject({ from: place, payloadKg: 150, speedMaxKmh: 130 });
+  const draft = draftOf({ from: place, payloadKg: 0, speedMaxKmh: 100, temperatureC: -30 });
+  expect(draft).toMatchObject({ payloadKg: 0, speedMaxKmh: 100 });
+  expect([draft, { ...draft, temperatureC: 0 }].map((each) => temperatureOf(each, at(9)))).toEqual([35, 0]);
+});
+
+test('a lower speed is advised if it gives a plan', () => {
+  expect(noPlanText({ reason: 'OUT_OF_RANGE', speedMaxKmh: 100 }, 'en').tips).toEqual(['Drive at most 100 km/h.']);
 });
 
 test('a rejection is translated by its reason, or else by its code', () => {

@@ -5,30 +5,37 @@
   import { hour } from '../../shared/zones';
   import { driver } from '../driver.svelte';
   import { watchCheck } from './check.svelte';
-  import { usefulLimits, type Journey, type Stop } from './model';
+  import { usefulLimits, type Journey, type ShownStop } from './model';
   import Options from './Options.svelte';
   import Outlook from './Outlook.svelte';
   import { zoneOf } from './places';
   import { trips } from './store.svelte';
   import { t } from './trips.texts';
 
-  const { journey, stop, close }: { journey: Journey; stop: Stop; close: () => void } = $props();
+  const { journey, stop, close }: { journey: Journey; stop: ShownStop; close: () => void } = $props();
 
   let chosen = $state(0);
   const offers = $derived([
-    ...usefulLimits(stop.costs?.moreEnergy ?? [], stop.energyWh, driver.vehicle?.batteryWh),
+    ...usefulLimits(stop.costs?.moreEnergy ?? [], stop.energyWh, driver.batteryWh),
     ...stop.costs?.more ?? [],
   ]);
   const offer = $derived(offers[chosen]);
+  const note = $derived(offer && offer.until !== stop.window.until ? { stayUntil: offer.until } : {});
   const checked = watchCheck(() => offer && {
     ...journey,
     stops: journey.stops.map((each) => each.leg === stop.leg
-      ? { ...each, energyWh: offer.energyWh, window: { ...each.window, until: offer.until } }
+      ? {
+        ...each,
+        energyWh: offer.energyWh,
+        window: { ...each.window, until: offer.until },
+        note: { ...each.note, ...note },
+      }
       : each),
   });
 
   function act() {
     if (offer) {
+      trips.note(stop, note);
       trips.place('extend', { leg: stop.leg, until: offer.until, energyWh: offer.energyWh });
     }
     return Promise.resolve();
@@ -52,6 +59,6 @@
         <span class="soft">{$t('extend.max', { price: money(cap, $language) })}</span>
       {/snippet}
     </Options>
-    <Outlook {journey} checked={checked()} />
+    <Outlook {journey} checked={checked()} only={stop.leg} />
   {/if}
 </Dialog>

@@ -1,111 +1,60 @@
 <script lang="ts">
-  // Reserves another charger for a stop, and new times for the stops that would be reached too late.
+  // Offers other chargers for a stop. Those that fit the rest of the trip come first.
   import { untrack } from 'svelte';
   import { formatDistance } from '../../shared/map/geo';
   import { language } from '../../shared/reader';
   import { resource } from '../../shared/resource.svelte';
-  import Dialog from '../../shared/ui/Dialog.svelte';
-  import { driver } from '../driver.svelte';
-  import Cancellations from './Cancellations.svelte';
-  import { movesOf, openStops, rankOf, replacing, type Swap } from './changes';
+  import ChangeDialog from './ChangeDialog.svelte';
+  import { rankOf, type Swap } from './changes';
   import Charger from './Charger.svelte';
   import { check } from './check.svelte';
-  import { numberOf, tripOf, type Itinerary, type Journey } from './model';
-  import Offer from './Offer.svelte';
+  import type { Journey } from './model';
   import Options from './Options.svelte';
-  import Outlook from './Outlook.svelte';
   import { spotOf } from './places';
-  import Previewed from './Previewed.svelte';
-  import { trips } from './store.svelte';
-  import { preview } from './terms';
   import { t } from './trips.texts';
 
-  interface Props {
-    journey: Journey;
-    /** Without any, the dialog only moves stops. */
-    swaps?: Swap[];
-    close: () => void;
-  }
-  const { journey, swaps, close }: Props = $props();
+  const { journey, swaps, close }: { journey: Journey; swaps: Swap[]; close: () => void } = $props();
 
   // The choices must not change under the driver's finger.
   const loaded = resource(() => untrack(async () => {
     const asked = journey;
     const found = [];
-    for (const swap of swaps ?? [undefined]) {
-      found.push(await choiceOf(asked, swap));
+    for (const swap of swaps) {
+      const checked = await check(asked, { swap });
+      const n = checked?.changes?.filter(({ leg }) => leg !== swap.stop.leg).length ?? 0;
+      found.push({ swap, checked, n });
     }
     return found.sort((one, other) => rankOf(one.checked) - rankOf(other.checked));
   }));
 
-  async function choiceOf(asked: Journey, swap: Swap | undefined) {
-    const checked = await check(asked, true, swap);
-    const moves = movesOf(asked, checked, swap);
-    const result = moves.length > 0 ? await preview(moves.map((each) => each.leg)) : { terms: [] };
-    return { swap, checked, moves, result };
-  }
-
   let chosen = $state(0);
-  const choice = $derived(loaded.data?.[chosen]);
-  const moves = $derived(choice?.moves ?? []);
-  const terms = $derived(choice && 'terms' in choice.result ? choice.result.terms : []);
-  const title = $derived($t(swaps ? 'replace' : 'rest.move'));
-
-  function act() {
-    const old = moves.map((each) => each.old);
-    const { target, releases } = replacing(old, openStops(journey.stops, driver.now(Date.now())));
-    const itinerary: Itinerary = {
-      within: old[0] && { trip: tripOf(old[0]), leg: numberOf(old[0]) },
-      stops: moves.map(({ leg, planned }) => ({ ...spotOf(leg), ...planned })),
-      releases,
-    };
-    trips.place('replace', { ...target, legs: terms.map((each) => each.leg), itinerary });
-    return Promise.resolve();
-  }
 </script>
 
-<Dialog
-  {title}
-  confirm={$t('replace.confirm', { n: Math.max(1, moves.length) })}
-  ready={terms.length > 0}
-  {act}
+<ChangeDialog
+  {journey}
+  title={$t('replace')}
+  confirm={$t('replace.confirm')}
+  wish={loaded.data?.[chosen]}
   {close}
 >
-  {#if swaps && loaded.data}
-    <Options label={title} items={loaded.data} bind:chosen>
-      {#snippet children({ swap, checked, moves })}
-        {#if swap}
-          <strong>{spotOf(swap.by).name}</strong>
-          <Charger evse={swap.by.evse} />
-          {#if 'distanceM' in swap.by && swap.by.distanceM > 0}
-            <span class="soft small">
-              {$t('away', { distance: formatDistance(swap.by.distanceM, $language) })}
-            </span>
-          {/if}
+  {#if loaded.data}
+    <Options label={$t('replace')} items={loaded.data} bind:chosen>
+      {#snippet children({ swap: { by }, checked, n })}
+        <strong>{spotOf(by).name}</strong>
+        <Charger evse={by.evse} />
+        {#if 'distanceM' in by && by.distanceM > 0}
+          <span class="soft small">{$t('away', { distance: formatDistance(by.distanceM, $language) })}</span>
         {/if}
         {#if checked?.problem}
-          <span class="small risky">{$t(checked.arrival ? 'rest.low' : 'rest.broken')}</span>
-        {:else if moves.length > 1}
-          <span class="small">{$t('rest.moves', { n: moves.length - 1 })}</span>
+          {@const isLow = checked.problem.reason === 'LOW_BATTERY'}
+          <span class="small risky">{$t(isLow ? 'rest.low' : 'rest.broken')}</span>
+        {:else if n > 0}
+          <span class="small">{$t('rest.moves', { n })}</span>
         {/if}
       {/snippet}
     </Options>
   {/if}
-  {#if choice}
-    {@const instead = choice.swap && { leg: choice.swap.stop.leg, evse: choice.swap.by.evse }}
-    <Outlook {journey} checked={choice.checked} {instead} />
-  {/if}
-  <Previewed data={choice?.result} error={loaded.error} />
-  {#if terms.length > 1}<p class="soft small">{$t('rest.all')}</p>{/if}
-  {#each terms as each, i (i)}
-    {@const { price, departureSocPermille } = moves[i]?.planned ?? {}}
-    {#if terms.length > 1 || !swaps}
-      <div><h3>{spotOf(each.leg).name}</h3><Charger evse={each.leg.evse} /></div>
-    {/if}
-    <Offer terms={each} estimate={price} targetPermille={departureSocPermille} />
-  {/each}
-  <Cancellations stops={moves.map((each) => each.old)} isReplaced />
-</Dialog>
+</ChangeDialog>
 
 <style>
   .risky {

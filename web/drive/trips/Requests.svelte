@@ -53,7 +53,8 @@
       void planner.search();
     }
     trips.rejection = null;
-    go(trip ? link(['plan', trip]) : '#/plan');
+    const old = itinerary?.ends ?? trip;
+    go(old ? link(['plan', old]) : '#/plan');
   }
 
   const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'center' });

@@ -1,11 +1,11 @@
 <script lang="ts">
-  // The prices, the code and the possible changes of a stop that is reserved or charging.
+  // The prices, the code and the possible changes of a stop that is open or charging.
   import { wallMs } from '../../shared/reader';
   import Copy from '../../shared/ui/Copy.svelte';
   import Prices from '../../shared/ui/Prices.svelte';
   import { driver } from '../driver.svelte';
   import { network } from '../network.svelte';
-  import { grouped, isReserved, replacementsOf, type ShownStop } from './model';
+  import { grouped, isOpen, replacementsOf, type ShownStop } from './model';
   import { pricesOf } from './terms';
   import { t } from './trips.texts';
 
@@ -24,12 +24,14 @@
   const cannot = $derived(isBusy || driver.state !== 'online');
 </script>
 
-<p class="soft small">{$t('limit.how')}</p>
+{#if !stop.isUnreserved}<p class="soft small">{$t('limit.how')}</p>{/if}
 <div class="actions">
-  <button type="button" class="button" disabled={cannot} onclick={() => change('extend')}>
-    {$t('extend')}
-  </button>
-  {#if isReserved(stop, now)}
+  {#if stop.state === 'CONFIRMED' || stop.state === 'CHARGING'}
+    <button type="button" class="button" disabled={cannot} onclick={() => change('extend')}>
+      {$t('extend')}
+    </button>
+  {/if}
+  {#if isOpen(stop, now)}
     {#if replacementsOf(stop, now).length > 0}
       <button type="button" class="button" disabled={cannot} onclick={() => change('replace')}>
         {$t('replace')}

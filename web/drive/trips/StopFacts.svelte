@@ -1,22 +1,28 @@
 <script lang="ts">
-  import type { Checked } from './changes';
+  import { money } from '../../shared/format';
+  import { language } from '../../shared/reader';
   import Facts from './Facts.svelte';
   import type { ShownStop } from './model';
   import { zoneOf } from './places';
+  import { t } from './trips.texts';
+  import Unreserved from './Unreserved.svelte';
 
-  const { stop, checked }: { stop: ShownStop; checked: Checked | null | undefined } = $props();
-
-  /** The checked arrival depends on these targets, which a change can have raised. */
-  const found = $derived(checked?.stops[checked.asked.findIndex(({ leg }) => leg === stop.leg)]);
+  const { stop }: { stop: ShownStop } = $props();
 </script>
 
-<Facts
-  window={stop.window}
-  zone={zoneOf(stop)}
-  energyWh={stop.energyWh}
-  priceCap={stop.priceCap}
-  estimate={stop.planned?.price}
-  targetPermille={(found ?? stop.planned)?.departureSocPermille}
-  noShowFee={stop.costs?.notCome}
-  freeUntil={stop.costs?.freeUntil}
-/>
+{#if stop.isUnreserved}
+  <Unreserved />
+  {#if stop.planned?.price}
+    <p class="row spread">{$t('estimate')} <b>{money(stop.planned.price, $language)}</b></p>
+  {/if}
+{:else}
+  <Facts
+    window={stop.window}
+    zone={zoneOf(stop)}
+    energyWh={stop.energyWh}
+    priceCap={stop.priceCap}
+    estimate={stop.planned?.price}
+    noShowFee={stop.costs?.notCome}
+    freeUntil={stop.costs?.freeUntil}
+  />
+{/if}

@@ -3,7 +3,8 @@
   import { energy, money } from '../../shared/format';
   import { language } from '../../shared/reader';
   import Badge from '../../shared/ui/Badge.svelte';
-  import { period } from '../../shared/zones';
+  import { moment, period } from '../../shared/zones';
+  import { percent } from './format';
   import { isActive, tones, type ShownStop, type Status } from './model';
   import { spotOf, zoneOf } from './places';
   import { t } from './trips.texts';
@@ -12,9 +13,10 @@
     stop: ShownStop;
     number: number;
     status: Status;
+    targetPermille: number | undefined;
     children: Snippet;
   }
-  const { stop, number, status, children }: Props = $props();
+  const { stop, number, status, targetPermille, children }: Props = $props();
 </script>
 
 <li class:ended={!isActive(status)}>
@@ -24,7 +26,14 @@
       <strong>{spotOf(stop).name}</strong>
       <Badge text={$t(`status.${status}`)} tone={tones[status]} />
     </p>
-    <p class="soft">{$period(stop.window, zoneOf(stop))}</p>
+    <p class="soft">
+      {stop.isUnreserved
+        ? $moment(stop.planned?.arrival ?? stop.window.from, zoneOf(stop))
+        : $period(stop.window, zoneOf(stop))}
+    </p>
+    {#if isActive(status) && targetPermille !== undefined}
+      <p>{$t('target')} {percent(targetPermille)}</p>
+    {/if}
     {#if stop.price}
       <p>
         {$t('billed', {
@@ -33,8 +42,13 @@
         })}
         · <a href="#/receipts/{stop.leg}">{$t('receipt')}</a>
       </p>
+    {:else if stop.visit?.ended}
+      <p>
+        {energy(stop.visit.energyWh, $language)}
+        · <a href="#/receipts/{stop.visit.sessions.at(-1)}">{$t('receipt')}</a>
+      </p>
     {:else if stop.fee && stop.fee.amount > 0}
-      <p>{$t('billed.fee', { price: money(stop.fee, $language) })}</p>
+      <p>{$t(stop.isMoved ? 'billed.moved' : 'billed.fee', { price: money(stop.fee, $language) })}</p>
     {:else if stop.state === 'CANCELED' && !stop.canceledAt}
       <p>{$t('billed.nothing')}</p>
     {/if}

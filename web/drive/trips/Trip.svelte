@@ -7,6 +7,7 @@
   import PageHeader from '../../shared/ui/PageHeader.svelte';
   import { moment, period } from '../../shared/zones';
   import ActiveCharge from '../charge/ActiveCharge.svelte';
+  import { idOf } from '../charge/contract';
   import { sessions } from '../charge/sessions.svelte';
   import StartButton from '../charge/StartButton.svelte';
   import { driver } from '../driver.svelte';
@@ -18,14 +19,14 @@
   import Charger from './Charger.svelte';
   import { watchCheck } from './check.svelte';
   import { percent } from './format';
-  import { isAtRisk, lateStops, usedAdHoc } from './late';
+  import { isAtRisk, lateStops } from './late';
   import {
-    isActive, isReserved, nextStop, replacementsOf, statusOf, tones, tripOf,
+    isActive, isOpen, isReserved, nextStop, replacementsOf, sessionsOf, statusOf, tones, tripOf,
     type Journey, type ShownStop,
   } from './model';
   import Navigate from './Navigate.svelte';
   import Outlook from './Outlook.svelte';
-  import { journeyName, sceneOf, spotOf, zoneOf } from './places';
+  import { journeyName, sceneOf, siteOf, spotOf, zoneOf } from './places';
   import StopDetails from './StopDetails.svelte';
   import StopFacts from './StopFacts.svelte';
   import StopRow from './StopRow.svelte';
@@ -38,20 +39,24 @@
   const { trip, stops, status } = $derived(journey);
 
   type Change = 'cancel' | 'extend' | 'replace';
-  let dialog = $state.raw<{ kind: Change; leg: string } | 'cancelAll' | 'move' | 'late' | null>(null);
+  let dialog = $state.raw<{ kind: Change; leg: string } | 'cancelAll' | 'follow' | 'late' | null>(null);
 
   const now = $derived(driver.now($wallMs));
   const route = $derived(trip.itinerary?.route);
-  const next = $derived(nextStop(stops, now));
+  const next = $derived(trip.state === 'WAITING' ? undefined : nextStop(stops, now));
   // An early start, or one at the next charger, is an ad hoc session in place of the reservation.
-  const siteOf = (evse: string) => network.evse(evse)?.location.id ?? evse;
   const isStarted = $derived([...sessions.waiting, ...sessions.running].some((each) =>
     next !== undefined && (each.leg ? each.leg === next.leg : siteOf(each.evse) === siteOf(next.evse))));
-  const reserved = $derived(stops.filter((each) => isReserved(each, now)));
-  const movable = $derived(lateStops(stops, now, usedAdHoc(stops, sessions.recent, siteOf)));
+  const isCharging = $derived(next !== undefined && statusOf(next, now) === 'charging');
+  const open = $derived(trip.state === 'WAITING' ? [] : stops.filter((each) => isOpen(each, now)));
+  /** Only these come before the next stop, so that a result cannot push Start off the screen. */
+  const current = $derived([...sessions.waiting, ...sessions.running].map(idOf));
+  const own = $derived(sessionsOf(stops));
+  const movable = $derived(trip.state === 'WAITING' ? [] : lateStops(stops, now));
   const ahead = $derived(movable[0]);
   const mayBeLate = $derived(ahead !== undefined && !(isStarted && ahead.leg === next?.leg));
-  const atRisk = $derived(mayBeLate && ahead && isAtRisk(ahead, now) ? ahead : undefined);
+  const atRisk = $derived(
+    mayBeLate && ahead && !ahead.isUnreserved && isAtRisk(ahead, now) ? ahead : undefined);
   const problems = $derived(stops.filter((each) => statusOf(each, now) === 'problem'));
   const isBusy = $derived(trips.orders.some((order) =>
     stops.some((stop) => tripOf(stop) === targetOf(order))));
@@ -67,7 +72,9 @@
   const needsCheck = $derived(
     route !== undefined && wasChanged && isAhead && problems.length === 0 && !isBusy);
   const checked = watchCheck(() => (needsCheck ? journey : undefined));
-  const end = $derived(wasChanged ? checked() : route);
+  const changes = $derived(checked()?.changes?.length ?? 0);
+  // The checked arrival counts on the changes, so it is not true until they are made.
+  const end = $derived(wasChanged ? (changes > 0 ? undefined : checked()) : route);
   const scene = $derived(sceneOf(
     route ? [route.from, ...route.vias, route.to] : [],
     stops.map(spotOf),
@@ -92,7 +99,24 @@
     dialog = { kind, leg: stop.leg };
   }
   const close = () => (dialog = null);
+
+  /** The checked arrival depends on these targets, which a change can have raised. */
+  function targetAt(stop: ShownStop): number | undefined {
+    const at = checked()?.asked.findIndex(({ leg }) => leg === stop.leg) ?? -1;
+    const found = changes > 0 ? undefined : checked()?.stops[at];
+    const planned = stop.planned?.departureSocPermille;
+    return planned && Math.max(planned, found?.departureSocPermille ?? 0);
+  }
 </script>
+
+{#snippet adHocStart({ evse }: ShownStop)}
+  <a class="button primary large" href={link(['charge', evse])}>{$t('unreserved.start')}</a>
+{/snippet}
+
+{#snippet target()}
+  {@const permille = next && targetAt(next)}
+  {#if permille}<strong>{$t('target.now', { battery: percent(permille) })}</strong>{/if}
+{/snippet}
 
 {#snippet lateButton()}
   <button
@@ -101,6 +125,32 @@
     disabled={isBusy || driver.state !== 'online'}
     onclick={() => (dialog = 'late')}>{$t('late')}</button
   >
+{/snippet}
+
+{#snippet notices()}
+  {#if changes > 0}
+    <div class="note stack" role="status">
+      <strong>{$t('change.needed', { n: changes })}</strong>
+      <button type="button" class="button primary" onclick={() => (dialog = 'follow')}>
+        {$t('change.review')}
+      </button>
+    </div>
+  {:else if checked() === null || checked()?.problem}
+    <Outlook {journey} checked={checked()} />
+  {/if}
+
+  {#each stops.filter((each) => each.movedFrom && isReserved(each, now)) as stop (stop.leg)}
+    <p class="note" role="status">
+      {$t('moved', { place: spotOf(stop).name, label: visible(network.labelOf(stop.evse)) })}
+    </p>
+  {/each}
+
+  {#if atRisk}
+    <div class="note stack">
+      <p>{$t('late.ask', { place: spotOf(atRisk).name, time: $period(atRisk.window, zoneOf(atRisk)) })}</p>
+      {@render lateButton()}
+    </div>
+  {/if}
 {/snippet}
 
 <WithMap {scene}>
@@ -139,36 +189,13 @@
       </div>
     {/each}
 
-    {#if checked() === null || checked()?.problem}
-      <Outlook {journey} checked={checked()}>
-        {#if checked()?.problem?.reason === 'LATE'}
-          <button type="button" class="button primary" onclick={() => (dialog = 'move')}>
-            {$t('rest.move')}
-          </button>
-        {/if}
-      </Outlook>
-    {/if}
+    {#if trip.state === 'WAITING'}<Waiting {journey} {isBusy} />{/if}
 
-    {#each reserved.filter((each) => each.movedFrom) as stop (stop.leg)}
-      <p class="note" role="status">
-        {$t('moved', { place: spotOf(stop).name, label: visible(network.labelOf(stop.evse)) })}
-      </p>
-    {/each}
-
-    {#if atRisk}
-      <div class="note stack">
-        <p>{$t('late.ask', { place: spotOf(atRisk).name, time: $period(atRisk.window, zoneOf(atRisk)) })}</p>
-        {@render lateButton()}
-      </div>
-    {/if}
-
-    {#if trip.state === 'WAITING'}<Waiting {trip} {isBusy} />{/if}
-
-    {#each stops as stop (stop.leg)}<ActiveCharge leg={stop.leg} />{/each}
+    {#if isCharging}{@render target()}{/if}
+    <ActiveCharge ids={own.filter((each) => current.includes(each))} />
 
     {#if next}
       {@const spot = spotOf(next)}
-      {@const isCharging = next.state === 'CHARGING'}
       {@const isDue = Date.parse(next.window.from) <= now}
       <section class="card next" aria-label={$t(isCharging ? 'current' : 'next')}>
         <div>
@@ -178,37 +205,49 @@
           <Charger evse={next.evse} />
         </div>
         {#if !isCharging && !isStarted}
-          {#if isDue}
+          {#if next.isUnreserved}
+            {@render adHocStart(next)}
+          {:else if isDue}
             {#key next.leg}<StartButton evse={next.evse} leg={next.leg} />{/key}
           {/if}
-          <Navigate place={spot} isPrimary={!isDue} />
-          {#if !isDue}
+        {/if}
+        {#if !isCharging}{@render target()}{/if}
+        {@render notices()}
+        {#if !isCharging && !isStarted}
+          <Navigate place={spot} isPrimary={!isDue && !next.isUnreserved} />
+          {#if !isDue && !next.isUnreserved}
             <p class="soft small">
               {$t('notDue', { time: $moment(next.window.from, zoneOf(next)) })}
               <a href={link(['charge', next.evse])}>{$t('early')}</a>
             </p>
           {/if}
         {/if}
-        <StopFacts stop={next} checked={checked()} />
+        <StopFacts stop={next} />
         <StopDetails stop={next} {isBusy} change={(kind) => void change(kind, next)} />
       </section>
-    {:else if route && isOnLastDrive}
-      {@const label = $t('navigate.end', { place: visible(route.to.name) })}
-      <Navigate place={route.to} {label} isPrimary />
+    {:else}
+      {@render notices()}
+      {#if route && isOnLastDrive}
+        {@const label = $t('navigate.end', { place: visible(route.to.name) })}
+        <Navigate place={route.to} {label} isPrimary />
+      {/if}
     {/if}
+
+    <ActiveCharge ids={own.filter((each) => !current.includes(each))} />
   {/snippet}
 
   <section class="card">
     <h2>{$t('stops')}</h2>
     <ol aria-label={$t('stops')}>
       {#each stops as stop, i (stop.leg)}
-        <StopRow {stop} number={i + 1} status={statusOf(stop, now)}>
-          {#if stop.leg !== next?.leg && isReserved(stop, now)}
+        <StopRow {stop} number={i + 1} status={statusOf(stop, now)} targetPermille={targetAt(stop)}>
+          {#if stop.leg !== next?.leg && open.includes(stop)}
             <details>
               <summary>{$t('details')}</summary>
               <div class="next">
                 <div><p class="soft">{spotOf(stop).address}</p><Charger evse={stop.evse} /></div>
-                <StopFacts {stop} checked={checked()} />
+                <StopFacts {stop} />
+                {#if stop.isUnreserved}{@render adHocStart(stop)}{/if}
                 <Navigate place={spotOf(stop)} />
                 <StopDetails {stop} {isBusy} change={(kind) => void change(kind, stop)} />
               </div>
@@ -220,7 +259,7 @@
   </section>
   <div class="actions spread">
     {#if mayBeLate && !atRisk}{@render lateButton()}{/if}
-    {#if reserved.length > 0}
+    {#if open.length > 0}
       <button
         type="button"
         class="button danger"
@@ -228,19 +267,23 @@
         onclick={() => (dialog = 'cancelAll')}>{$t('cancel.trip')}</button
       >
     {/if}
-    {#if !network.isRestricted}<a href="/#/trips/{trip.id}" target="_blank">{$t('record')}</a>{/if}
+    {#if !network.isRestricted && trip.legs.length > 0}
+      <a href="/#/trips/{trip.id}" target="_blank">{$t('record')}</a>
+    {/if}
   </div>
 </WithMap>
 
 {#if dialog === 'cancelAll'}
-  <CancelDialog {journey} stops={reserved} isWhole {close} />
+  <CancelDialog {journey} stops={open} isWhole {close} />
 {:else if dialog === 'late'}
   <Lazy script={() => import('./LateDialog.svelte')}>
     {#snippet children(LateDialog)}<LateDialog {journey} {movable} {close} />{/snippet}
   </Lazy>
-{:else if dialog === 'move'}
-  <Lazy script={() => import('./ReplaceDialog.svelte')}>
-    {#snippet children(ReplaceDialog)}<ReplaceDialog {journey} {close} />{/snippet}
+{:else if dialog === 'follow'}
+  <Lazy script={() => import('./ChangeDialog.svelte')}>
+    {#snippet children(ChangeDialog)}
+      <ChangeDialog {journey} title={$t('change.review')} wish={{}} {close} />
+    {/snippet}
   </Lazy>
 {:else if changed && dialog?.kind === 'cancel'}
   <CancelDialog {journey} stops={[changed]} isWhole={false} {close} />

@@ -1,17 +1,22 @@
 <script lang="ts">
   import { wallMs, when } from '../../shared/reader';
   import { driver } from '../driver.svelte';
-  import type { Trip } from './model';
+  import type { Journey } from './model';
   import { trips } from './store.svelte';
   import { t } from './trips.texts';
 
-  const { trip, isBusy }: { trip: Trip; isBusy: boolean } = $props();
+  const { journey, isBusy }: { journey: Journey; isBusy: boolean } = $props();
+  const { trip, stops } = $derived(journey);
 
   const hourMs = 3_600_000;
   const pausedUntil = $derived(
     Date.parse(trip.snoozedUntil ?? '') > driver.now($wallMs) ? trip.snoozedUntil : undefined);
   const pause = () => trips.place('snooze', { trip: trip.id, forMs: pausedUntil ? 0 : hourMs });
-  const leave = () => trips.place('cancel', { trip: trip.id });
+
+  function leave() {
+    trips.cancel(stops.filter((each) => each.isUnreserved));
+    trips.place('cancel', { trip: trip.id });
+  }
 </script>
 
 <section class="card stack">

@@ -1,9 +1,9 @@
 // What a change means for the rest of a trip. Nothing here does any IO.
-import type { Alternative, CheckReply, Leg, OtherStop, Sent } from '../contract';
+import type { Alternative, CheckReply, Leg, OtherStop, PlanRequest, Sent, StopChange } from '../contract';
 import { Limits } from '../limits';
-import { legsOf } from '../plan/itinerary';
 import {
-  isReserved, isUsed, numberOf, statusOf, tripOf, type Journey, type Planned, type ShownStop,
+  batteryOf, isHeld, isOpen, isReserved, isUsed, lastUsed, lossFactor, numberOf, statusOf, tripOf,
+  type Itinerary, type Journey, type Planned, type ShownStop,
 } from './model';
 
 export type Candidate = Alternative | OtherStop;
@@ -14,6 +14,18 @@ export interface Swap {
   by: Candidate;
 }
 
+/** A reported delay. `stops` are those that it can change, and she reaches the first at `arrival`. */
+export interface Delay {
+  stops: ShownStop[];
+  arrival: string;
+}
+
+/** What the driver asks for. With neither field, the stops only follow the car. */
+export interface Wish {
+  swap?: Swap | undefined;
+  delay?: Delay | undefined;
+}
+
 /** The node's reply, with the stops that it refers to. */
 export interface Checked extends CheckReply {
   asked: ShownStop[];
@@ -22,89 +34,158 @@ export interface Checked extends CheckReply {
 /** Whether the arrival that was planned may no longer be true. */
 export const isChanged = ({ trip, stops }: Journey, nowMs: number) => stops.some((stop) => {
   const { until, energyWh } = stop.planned?.reserved ?? { ...stop, ...stop.window };
-  return tripOf(stop) !== trip.id || stop.isExtended === true
+  return tripOf(stop) !== trip.id || stop.isExtended === true || stop.note?.late !== undefined
     || until !== stop.window.until || energyWh !== stop.energyWh
-    || ['problem', 'failed', 'unused', 'canceled'].includes(statusOf(stop, nowMs));
+    || ['problem', 'completed', 'failed', 'unused', 'canceled'].includes(statusOf(stop, nowMs))
+    || stop.visit?.ended === true;
 });
 
 /** Returns the stops that the driver holds, and the failed ones that can be replaced. */
 export const openStops = (stops: readonly ShownStop[], nowMs: number) =>
   stops.filter((each) => isReserved(each, nowMs) || statusOf(each, nowMs) === 'problem');
 
-export const lastUsed = (stops: readonly ShownStop[]) => stops.filter(isUsed).pop();
+/** Whether the driver still holds the planned stop at which she has last charged. */
+export function hasUsedReservation({ trip, stops }: Journey, nowMs: number): boolean {
+  const used = lastUsed(stops);
+  return trip.itinerary?.route !== undefined && used?.visit?.ended === true && isReserved(used, nowMs);
+}
 
-function intentOf(stop: ShownStop, nowMs: number): Sent<'check'>['stops'] {
-  const { evse, window, energyWh, chargedWh, planned } = stop;
-  if (planned?.departureSocPermille === undefined || !planned.reserved) {
-    return [];
+/**
+ * Returns the charge with which the driver leaves a stop. Plans have a margin, so she usually
+ * arrives with more than planned, and reaches the planned charge with less energy.
+ */
+export function leftWith(stop: ShownStop, request: PlanRequest | undefined): number | undefined {
+  const { planned, visit, window } = stop;
+  const chargedWh = visit ? visit.energyWh : stop.chargedWh;
+  if (visit?.ended && visit.socPermille !== undefined) {
+    return visit.socPermille;
   }
-  const { departureSocPermille, viasBefore = 0, reserved } = planned;
-  if (stop.state === 'FULFILLED' && chargedWh !== undefined) {
-    return [{ evse, window, viasBefore, energyWh: chargedWh, departureSocPermille: 1000 }];
+  const [from, to] = [planned?.arrivalSocPermille, planned?.departureSocPermille];
+  if (!request || from === undefined || to === undefined) {
+    return to;
   }
-  const isLonger = window.until !== reserved.until;
+  if (chargedWh === undefined || visit?.ended === false) {
+    return to;
+  }
+  const addedPermille = Math.round(1000 * chargedWh / lossFactor / batteryOf(request));
+  const wasCutOff = stop.state === 'BROKEN'
+    || (visit?.sessions.at(-1) === stop.leg && Date.parse(visit.at) >= Date.parse(window.until));
+  const isAsPlanned = !wasCutOff && addedPermille >= (to - from) * Limits.plannedShareMin;
+  return isAsPlanned ? to : Math.min(1000, from + addedPermille);
+}
+
+/** Returns the arrival that the driver has reported, unless she has charged since. */
+export function reportedArrival(stop: ShownStop, used: ShownStop | undefined): string | undefined {
+  const late = stop.note?.late;
+  return isUsed(stop) || Date.parse(used?.visit?.at ?? '') > Date.parse(late?.at ?? '')
+    ? undefined
+    : late?.arrival;
+}
+
+type Intent = Sent<'check'>['stops'][number];
+
+function intentOf(stop: ShownStop, request: PlanRequest, nowMs: number): Intent | undefined {
+  const { leg, evse, window, energyWh, planned, note, visit } = stop;
+  const departureSocPermille = leftWith(stop, request);
+  if (!planned || departureSocPermille === undefined) {
+    return undefined;
+  }
+  const { viasBefore = 0, reserved = { ...window, energyWh } } = planned;
+  const intent = {
+    evse, window, viasBefore, departureSocPermille,
+    // Without a reservation, nothing but the battery limits the energy.
+    ...(stop.isUnreserved ? { unreserved: true, energyWh: batteryOf(request) } : { leg, energyWh }),
+  };
+  if (visit?.ended ?? stop.state === 'FULFILLED') {
+    return intent;
+  }
+  // A stay counts only if the reservation was extended for it.
+  const wantedMs = Date.parse(note?.stayUntil ?? '');
   const stayMs = Math.max(
-    isLonger && stop.state !== 'FULFILLED' ? Date.parse(window.until) : 0,
-    stop.state === 'CHARGING' ? nowMs : 0);
-  return [{
-    evse, window, viasBefore, energyWh, departureSocPermille,
-    // A longer stay raises the limit too, but the later stops must not depend on that energy.
-    extraWh: isLonger ? 0 : Math.max(0, energyWh - reserved.energyWh),
+    wantedMs <= Date.parse(window.until) ? wantedMs : 0, isUsed(stop) ? nowMs : 0);
+  return {
+    ...intent,
+    // A longer window raises the limit too, but the later stops must not depend on that energy.
+    extraWh: window.until === reserved.until ? Math.max(0, energyWh - reserved.energyWh) : 0,
     ...(stayMs > 0 && { stayUntil: new Date(stayMs).toISOString() }),
-  }];
+  };
 }
 
 /** Returns the request that checks a trip, or undefined if the trip's plan was not stored. */
-export function checkOf({ trip, stops }: Journey, nowMs: number, swap?: Swap) {
+export function checkOf({ trip, stops }: Journey, nowMs: number, { swap, delay }: Wish = {}) {
   const route = trip.itinerary?.route;
-  const used = lastUsed(stops);
-  const asked = stops.slice(used ? stops.indexOf(used) : 0)
-    .filter((each) => each === used || each.leg === swap?.stop.leg || isReserved(each, nowMs));
-  const intents = asked.flatMap((stop) => intentOf(stop, nowMs).map((intent) =>
-    (stop.leg === swap?.stop.leg ? { ...intent, instead: swap.by.evse } : intent)));
-  const startSocPermille = used ? used.planned?.arrivalSocPermille : route?.request?.startSocPermille;
-  if (!route?.request || startSocPermille === undefined || intents.length < asked.length) {
+  const request = route?.request;
+  if (!request) {
     return undefined;
   }
-  const waitMaxMs = Math.max(route.request.waitMaxMs ?? 0, Limits.changeWaitMs);
-  const plan = { ...route.request, departure: route.departure, startSocPermille, waitMaxMs };
-  return { asked, request: { plan, stops: intents, started: used !== undefined } };
-}
-
-/** A new reservation, and the stop that it replaces. */
-export interface Move {
-  old: ShownStop;
-  leg: Leg;
-  planned: Omit<Planned, 'name' | 'address'>;
-}
-
-/** Returns the reservations that a change needs: the other charger, and every stop that moves. */
-export function movesOf({ trip }: Journey, checked: Checked | null, swap?: Swap): Move[] {
-  const route = trip.itinerary?.route;
-  const moveOf = (old: ShownStop, { energyWh, ...leg }: Leg, found: Move['planned']): Move => {
-    const { arrivalSocPermille, departureSocPermille, viasBefore } = { ...old.planned, ...found };
-    const reserved = { until: leg.window.until, energyWh: Math.max(energyWh, old.energyWh) };
-    return {
-      old,
-      leg: { ...leg, energyWh: reserved.energyWh },
-      planned: {
-        price: found.price, arrivalSocPermille, departureSocPermille, viasBefore, reserved,
-        replaces: old.leg,
-      },
-    };
-  };
-  const moves = (checked?.stops ?? []).flatMap((stop, i) => {
-    const old = checked?.asked[i];
-    const [leg] = legsOf([stop], route?.request?.vehicle.batteryWh ?? 0, 'margin');
-    return old && leg && stop.price ? moveOf(old, leg, stop) : [];
+  const used = lastUsed(stops);
+  const named = [used, swap?.stop, ...delay?.stops ?? []].map((each) => each?.leg);
+  const asked = stops.slice(used ? stops.indexOf(used) : 0)
+    .filter((each) => named.includes(each.leg) || isOpen(each, nowMs));
+  const intents = asked.flatMap((stop) => {
+    const intent = intentOf(stop, request, nowMs);
+    const arrival = stop.leg === delay?.stops[0]?.leg ? delay.arrival : reportedArrival(stop, used);
+    const instead = stop.leg === swap?.stop.leg ? swap.by.evse : undefined;
+    return intent ? { ...intent, ...(arrival && { arrival }), ...(instead && { instead }) } : [];
   });
-  if (!swap || moves.length > 0) {
-    return moves;
+  const startSocPermille = used ? used.planned?.arrivalSocPermille : request.startSocPermille;
+  if (startSocPermille === undefined || intents.length < asked.length) {
+    return undefined;
   }
+  const waitMaxMs = Math.max(request.waitMaxMs ?? 0, Limits.changeWaitMs);
+  const plan = { ...request, departure: route.departure, startSocPermille, waitMaxMs };
+  const endedAt = used?.visit?.ended ? used.visit.at : undefined;
+  return { asked, request: { plan, stops: intents, started: used !== undefined, endedAt } };
+}
+
+/** A change to one reservation, with its stop and the plan for that stop afterwards. */
+export interface Change extends StopChange {
+  stop: ShownStop;
+  planned: Pick<Planned, 'price' | 'arrivalSocPermille' | 'departureSocPermille' | 'viasBefore'>;
+}
+
+/** Returns the node's changes. A driver can also take a charger that the node could not check. */
+export function changesOf({ trip }: Journey, checked: Checked | null, nowMs: number, swap?: Swap): Change[] {
+  const plannedOf = (stop: ShownStop, found: Change['planned'] = {}) => {
+    // The estimate stays that of the planned energy, which is less than the limit.
+    const { price, arrivalSocPermille, departureSocPermille, viasBefore } = { ...stop.planned, ...found };
+    return { price, arrivalSocPermille, departureSocPermille, viasBefore };
+  };
+  const changes = (checked?.changes ?? []).flatMap((change) => {
+    const at = checked?.asked.findIndex(({ leg }) => leg === change.leg) ?? -1;
+    const stop = checked?.asked[at];
+    return stop ? { ...change, stop, planned: plannedOf(stop, checked.stops[at]) } : [];
+  });
+  if (!swap || changes.some(({ leg, action }) => leg === swap.stop.leg && action === 'MOVE')) {
+    return changes;
+  }
+  const { stop, by: { evse, window, energyWh, price } } = swap;
   // The node prices an alternative for the energy limit, which is more than a plan needs.
-  const { evse, window, energyWh, price } = swap.by;
-  const isForLimit = route !== undefined && 'distanceM' in swap.by;
-  return [moveOf(swap.stop, { evse, window, energyWh }, isForLimit ? {} : { price })];
+  const isForLimit = trip.itinerary?.route !== undefined && 'distanceM' in swap.by;
+  const isFree = !isHeld(stop) || nowMs < Date.parse(stop.costs?.freeUntil ?? '');
+  return [{
+    leg: stop.leg,
+    action: 'MOVE',
+    fee: (isFree ? undefined : stop.costs?.notCome) ?? { ...price, amount: 0 },
+    to: { evse, window, energyWh: Math.max(energyWh, stop.energyWh) },
+    stop,
+    planned: plannedOf(stop, { price: isForLimit ? undefined : price }),
+  }];
+}
+
+/** Whether the node still asks for the changes that were shown, with no higher fee. */
+export function stillHolds(shown: readonly StopChange[], fresh: readonly StopChange[]): boolean {
+  return shown.every(({ leg, action, fee, noShowFee }) => fresh.some((each) =>
+    each.leg === leg && each.action === action && each.fee.amount <= fee.amount
+    && (each.noShowFee?.amount ?? 0) <= (noShowFee?.amount ?? 0)));
+}
+
+/** Returns the request/replace that moves one stop, and keeps it in its place in the trip. */
+export function moveOf({ stop, planned }: Change, to: Leg, spot: Pick<Planned, 'name' | 'address'>) {
+  const within = { trip: tripOf(stop), leg: numberOf(stop) };
+  const reserved = { until: to.window.until, energyWh: to.energyWh };
+  const itinerary: Itinerary = { within, stops: [{ ...spot, ...planned, reserved, replaces: stop.leg }] };
+  return { ...within, legs: [to], itinerary };
 }
 
 /** Orders changes: those that can be driven come first, and those that cannot come last. */

@@ -5,6 +5,10 @@ import { moment } from '../../shared/zones';
 import type { Money } from '../contract';
 import { t } from './trips.texts';
 
+/** Amounts in different currencies are listed, and never added. */
+export const amounts = derived(language, ($language) => (totals: readonly Money[]) =>
+  totals.map((each) => money(each, $language)).join(' + '));
+
 export const percent = (permille: number) => `${Math.round(permille / 10)}%`;
 
 /** "1 h 05 min". The units are the same in both languages. */

@@ -3,6 +3,7 @@ import type { Position } from '../../shared/map/geo';
 import type { Place } from '../../shared/map/places';
 import type { Tone } from '../../shared/ui/types';
 import type { Alternative, LegCosts, Money, OtherStop, PlanRequest, Window } from '../contract';
+import { Limits } from '../limits';
 
 export interface Stop {
   /** TRIP/NUMBER */
@@ -37,6 +38,7 @@ export interface Planned {
   address: string;
   at?: Position | undefined;
   price?: Money | undefined;
+  arrival?: string | undefined;
   arrivalSocPermille?: number | undefined;
   departureSocPermille?: number | undefined;
   others?: OtherStop[] | undefined;
@@ -62,15 +64,37 @@ export interface Route extends Places {
   path: [number, number][];
   /** What was planned. Without it, changes to the trip cannot be checked. */
   request?: PlanRequest;
+  /** The ledger time at which the driver chose the plan. */
+  plannedAt?: string;
+}
+
+/** A stop of a plan that has no reservation. */
+export interface Unreserved extends Pick<Stop, 'evse' | 'window' | 'energyWh'> {
+  /** The number of reserved stops that come before it. */
+  legsBefore: number;
+  planned: Planned;
 }
 
 /** The node stores this with the trip, so that the driver's other devices get it too. */
 export interface Itinerary {
   route?: Route | undefined;
+  /** One for each leg. */
   stops: Planned[];
+  unreserved?: Unreserved[];
+  /** The trip whose rest this plan takes over. */
+  ends?: string | undefined;
   within?: Trip['within'];
   /** Replaced legs that the ledger leaves in place. The app cancels them after the confirmation. */
   releases?: string[];
+}
+
+/** What the driver entered about a stop. Only this device has it. */
+export interface Note {
+  /** A reported delay, and the time of the report. */
+  late?: { arrival: string; at: string };
+  stayUntil?: string;
+  /** Whether a stop without a reservation was canceled. */
+  isDropped?: boolean;
 }
 
 export interface Trip {
@@ -83,11 +107,35 @@ export interface Trip {
   itinerary?: Itinerary | undefined;
   /** The stop of another trip that this trip replaces. The driver sees both as one trip. */
   within?: { trip: string; leg: number } | undefined;
+  /** By the origin of a stop. */
+  notes?: Record<string, Note> | undefined;
+}
+
+/** The driver's sessions at one stop. */
+export interface Visit {
+  sessions: string[];
+  energyWh: number;
+  /** These describe the last session. */
+  at: string;
+  ended: boolean;
+  socPermille?: number | undefined;
 }
 
 export interface ShownStop extends Stop {
   planned: Planned | undefined;
+  /** Its first leg, which stays the same when it is replaced. */
+  origin: string;
+  note?: Note | undefined;
+  visit?: Visit | undefined;
+  /** Such a stop is not on the ledger. It has no price cap, and its `leg` is only a name. */
+  isUnreserved?: boolean;
+  /** Whether another stop has taken its place. */
+  isMoved?: boolean;
 }
+
+type AnyStop = Stop & Partial<ShownStop>;
+
+export const batteryOf = ({ batteryWh, vehicle }: PlanRequest) => batteryWh ?? vehicle.batteryWh;
 
 export const numberOf = (stop: { leg: string }) => Number(stop.leg.split('/')[1]);
 export const tripOf = (stop: { leg: string }) => stop.leg.split('/')[0] ?? '';
@@ -102,23 +150,48 @@ export const isLive = (trip: Trip) => trip.legs.some(({ state }) =>
 /** Whether a trip in this state was reserved or is on the waiting list. */
 export const isListed = (state: string) => !unreserved.has(state);
 
-export const isUsed = ({ state }: Stop) => state === 'CHARGING' || state === 'FULFILLED';
+export const isUsed = ({ state, visit }: AnyStop) =>
+  state === 'CHARGING' || state === 'FULFILLED' || visit !== undefined;
+
+export const lastUsed = (stops: readonly ShownStop[]) => stops.filter(isUsed).pop();
+
+/** Returns the ids that the sessions at some stops have, or can get. */
+export const sessionsOf = (stops: readonly ShownStop[]) =>
+  stops.flatMap(({ leg, visit }) => [leg, ...visit?.sessions ?? []]);
+
+/** Whether the ledger still holds a stop that the driver has not given up. */
+export const isHeld = ({ state, canceledAt }: Stop) => state === 'CONFIRMED' && !canceledAt;
 
 /** Returns a trip's stops in driving order, with each replacement in the place of its original. */
 export function stopsOf(trip: Trip, trips: readonly Trip[]): ShownStop[] {
   const own = ({ legs, itinerary }: Trip) =>
-    legs.map((leg, i) => ({ ...leg, planned: itinerary?.stops[i] }));
-  const listed = trips.filter((each) => each.within && isListed(each.state));
+    legs.map((leg, i) => ({ ...leg, planned: itinerary?.stops[i], origin: leg.leg }));
+  const listed = trips.filter((each) => isListed(each.state));
   const shown = (stop: ShownStop): ShownStop[] => {
-    const replacements = listed.flatMap((each) => own(each).filter(({ planned }) =>
-      (planned?.replaces ?? `${each.within?.trip ?? ''}/${each.within?.leg ?? 0}`) === stop.leg));
-    const isStillHeld = stop.state === 'CONFIRMED' && !stop.canceledAt
-      && listed.some((each) => each.itinerary?.releases?.includes(stop.leg));
-    const isKept =
-      replacements.length === 0 || isUsed(stop) || (stop.fee?.amount ?? 0) > 0 || isStillHeld;
-    return [...(isKept ? [stop] : []), ...replacements.flatMap(shown)];
+    const replacements = listed.flatMap((each) => each.within ? own(each).filter(({ planned }) =>
+      (planned?.replaces ?? `${each.within?.trip ?? ''}/${each.within?.leg ?? 0}`) === stop.leg) : []);
+    if (replacements.length === 0) {
+      return [stop];
+    }
+    const isStillHeld =
+      isHeld(stop) && listed.some((each) => each.itinerary?.releases?.includes(stop.leg));
+    const isKept = isUsed(stop) || (stop.fee?.amount ?? 0) > 0 || isStillHeld;
+    return [
+      ...(isKept ? [{ ...stop, isMoved: !isUsed(stop) && !isStillHeld }] : []),
+      ...replacements.flatMap((each) => shown({ ...each, origin: stop.origin })),
+    ];
   };
-  return own(trip).flatMap(shown);
+  const isEnded = trip.legs.some(({ state }) => state === 'RELEASED')
+    || listed.some((each) => each.itinerary?.ends === trip.id);
+  const unreservedAt = (at: number) => (trip.itinerary?.unreserved ?? [])
+    .flatMap(({ legsBefore, ...stop }, i): ShownStop[] => {
+      const leg = `${trip.id}/unreserved-${i + 1}`;
+      const state = isEnded || trip.notes?.[leg]?.isDropped ? 'CANCELED' : 'UNRESERVED';
+      const priceCap = { amount: 0, currency: '' };
+      return legsBefore === at ? [{ ...stop, leg, origin: leg, state, priceCap, isUnreserved: true }] : [];
+    });
+  return [...unreservedAt(0), ...own(trip).flatMap((each, i) => [...shown(each), ...unreservedAt(i + 1)])]
+    .map((stop) => ({ ...stop, note: trip.notes?.[stop.origin] }));
 }
 
 /** Returns the trip that shows a given trip: the original, for a replacement. */
@@ -129,28 +202,41 @@ export function rootOf(id: string, trips: readonly Trip[]): Trip | undefined {
 
 /** A trip has the first status that any of its stops has. Only a trip can be partial. */
 const statuses = [
-  'problem', 'charging', 'reserved', 'waiting',
-  'completed', 'partial', 'failed', 'unused', 'canceled', 'ended',
+  'problem', 'charging', 'reserved', 'waiting', 'unreserved',
+  'completed', 'partial', 'failed', 'unused', 'canceled', 'moved', 'ended',
 ] as const;
 export type Status = (typeof statuses)[number];
 
 export const tones: Record<Status, Tone> = {
   problem: 'bad', charging: 'good', reserved: 'good', waiting: 'wait', completed: 'calm',
   partial: 'calm', failed: 'bad', unused: 'calm', canceled: 'calm', ended: 'calm',
+  unreserved: 'wait', moved: 'calm',
 };
 
 /**
  * Returns the status that the driver sees. The ledger keeps a leg CONFIRMED after a late
  * cancellation, and for a day after its window, although the driver can no longer use it.
  */
-export function statusOf(stop: Stop, nowMs: number): Status {
+export function statusOf(stop: AnyStop, nowMs: number): Status {
   const isOver = Date.parse(stop.window.until) <= nowMs;
+  if (stop.visit?.ended === false && stop.state !== 'FULFILLED') {
+    return 'charging';
+  }
+  // A reservation that is still held can cost a fee, so an ad hoc session does not hide it.
+  if (stop.visit && (isOver || !isHeld(stop))) {
+    return 'completed';
+  }
+  if (stop.isMoved) {
+    return 'moved';
+  }
   if (stop.alternatives && !isOver) {
     return 'problem';
   }
   switch (stop.state) {
     case 'CONFIRMED':
       return stop.canceledAt ? 'canceled' : isOver ? 'unused' : 'reserved';
+    case 'UNRESERVED':
+      return Date.parse(stop.window.until) + Limits.unreservedMaxMs <= nowMs ? 'ended' : 'unreserved';
     case 'UNUSED':
       return stop.canceledAt ? 'canceled' : 'unused';
     case 'CHARGING':
@@ -173,15 +259,25 @@ export function tripStatus(stops: readonly Stop[], nowMs: number): Status {
   return first === 'completed' && ofStops.at(-1) === 'canceled' ? 'partial' : first;
 }
 
-export const isActive = (status: Status) => statuses.indexOf(status) <= statuses.indexOf('waiting');
+export const isActive = (status: Status) => statuses.indexOf(status) <= statuses.indexOf('unreserved');
 
 /** Whether the driver holds the stop and can still start or cancel it. */
 export const isReserved = (stop: Stop, nowMs: number) =>
-  stop.state === 'CONFIRMED' && isActive(statusOf(stop, nowMs));
+  isHeld(stop) && isActive(statusOf(stop, nowMs));
+
+/** Whether the driver can still charge at a stop, with or without a reservation. */
+export const isOpen = (stop: Stop, nowMs: number) =>
+  isReserved(stop, nowMs) || statusOf(stop, nowMs) === 'unreserved';
 
 /** Returns the stop where the driver charges now or goes next. */
-export const nextStop = <T extends Stop>(stops: readonly T[], nowMs: number): T | undefined =>
-  stops.find((each) => each.state === 'CHARGING') ?? stops.find((each) => isReserved(each, nowMs));
+export function nextStop<T extends AnyStop>(stops: readonly T[], nowMs: number): T | undefined {
+  const open = stops.filter((each) => isOpen(each, nowMs));
+  const ahead = open.filter((each) => stops.slice(stops.indexOf(each) + 1).every((later) => !isUsed(later)));
+  // The app may not see a session at an unreserved stop, which must not hide a reservation's Start.
+  return stops.find((each) => statusOf(each, nowMs) === 'charging')
+    ?? ahead.find((each) => isReserved(each, nowMs) && Date.parse(each.window.from) <= nowMs)
+    ?? ahead[0] ?? open[0];
+}
 
 /** Returns the chargers that could replace a stop: the node's after a fault, else the plan's. */
 export const replacementsOf = (stop: ShownStop, nowMs: number): (Alternative | OtherStop)[] =>
@@ -194,18 +290,22 @@ export interface Journey {
   status: Status;
 }
 
-export function journeyOf(trip: Trip, trips: readonly Trip[], nowMs: number): Journey {
-  const stops = stopsOf(trip, trips);
+/** Adds the driver's sessions to the stops of a trip. */
+export type Visits = (trip: Trip, stops: ShownStop[]) => ShownStop[];
+const noVisits: Visits = (_, stops) => stops;
+
+export function journeyOf(trip: Trip, trips: readonly Trip[], nowMs: number, visits = noVisits): Journey {
+  const stops = visits(trip, stopsOf(trip, trips));
   return { trip, stops, status: tripStatus(stops, nowMs) };
 }
 
 /** Returns the trips as the driver sees them: active ones by their next stop, then the newest. */
-export function journeysOf(trips: readonly Trip[], nowMs: number): Journey[] {
+export function journeysOf(trips: readonly Trip[], nowMs: number, visits = noVisits): Journey[] {
   const timeOf = ({ stops }: Journey) => Date.parse(
     (stops.find((each) => isActive(statusOf(each, nowMs))) ?? stops[0])?.window.from ?? '');
   const all = trips
     .filter((each) => isListed(each.state) && rootOf(each.id, trips) === each)
-    .map((each) => journeyOf(each, trips, nowMs))
+    .map((each) => journeyOf(each, trips, nowMs, visits))
     .filter((each) => each.stops.length > 0)
     .sort((one, other) => timeOf(one) - timeOf(other));
   return [
@@ -242,6 +342,7 @@ export function merge(known: Trip | undefined, reply: TripReply): Trip {
     legs: legs.length > 0 ? legs : known?.legs ?? [],
     itinerary,
     within: itinerary?.within ?? known?.within,
+    notes: known?.notes,
   };
 }
 

@@ -21,6 +21,8 @@ export function spotOf({ evse, planned }: { evse: string; planned?: Spot | undef
 export const zoneOf = (stop: { evse: string; timeZone?: string | null } | undefined) =>
   stop && (network.evse(stop.evse)?.location.timeZone ?? stop.timeZone ?? undefined);
 
+export const siteOf = (evse: string) => network.evse(evse)?.location.id ?? evse;
+
 export const routeName = ({ from, to }: Places) => `${visible(from.name)} → ${visible(to.name)}`;
 
 export const journeyName = ({ trip, stops }: Journey) => trip.itinerary?.route

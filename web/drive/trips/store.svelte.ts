@@ -1,15 +1,21 @@
 // The driver's trips. The node has all of them; the browser stores a copy for offline use.
+import { isDigest } from '../../shared/format';
 import { request } from '../../shared/http';
 import { call, fetchAs } from '../account/api';
+import { sessions } from '../charge/sessions.svelte';
 import type { Journey, Leg, Operation, Reply, Reservation, ReserveReply, Sent } from '../contract';
 import { driver, type Order } from '../driver.svelte';
+import { newId } from '../ids';
 import { Limits } from '../limits';
 import { network } from '../network.svelte';
 import { Stored } from '../stored.svelte';
 import {
-  isListed, isLive, journeysOf, merge, numberOf, tripOf, withRecord,
-  type Itinerary, type PublicLeg, type Trip,
+  isListed, isLive, journeyOf, journeysOf, merge, numberOf, rootOf, tripOf, withRecord,
+  type Itinerary, type Journey as ShownJourney, type Note, type PublicLeg, type ShownStop, type Trip,
+  type Visits,
 } from './model';
+import { siteOf } from './places';
+import { withVisits } from './visits';
 
 /** The fields of the orders that reserve or change a trip. */
 export interface TripBody {
@@ -40,6 +46,8 @@ export const targetOf = ({ body }: TripOrder) =>
 const lacksRecord = ({ legs }: Trip) =>
   legs.length === 0 || legs.some((each) => each.state === 'FULFILLED' && !each.price);
 
+const visits: Visits = (trip, stops) => withVisits(trip, stops, sessions.recent, siteOf);
+
 class Trips {
   /** The latest order that was rejected, until the driver dismisses it. */
   rejection = $state.raw<Result | null>(null);
@@ -53,6 +61,16 @@ class Trips {
 
   get orders(): TripOrder[] {
     return driver.orders.filter((each) => operations.has(each.operation)) as TripOrder[];
+  }
+
+  journeys(nowMs: number): ShownJourney[] {
+    return journeysOf(this.all, nowMs, visits);
+  }
+
+  /** Returns the journey that shows a trip. */
+  journey(id: string, nowMs: number): ShownJourney | undefined {
+    const trip = rootOf(id, this.all);
+    return trip && journeyOf(trip, this.all, nowMs, visits);
   }
 
   /** Follows the node's events. Call it once. */
@@ -77,8 +95,36 @@ class Trips {
     void driver.order(operation, body);
   }
 
+  /** Stores a trip without any reservation, which the node knows nothing of. Returns its id. */
+  keep(itinerary: Itinerary): string {
+    const id = newId();
+    this.stored.put({ id, state: 'UNRESERVED', legs: [], itinerary });
+    return id;
+  }
+
+  note({ origin }: ShownStop, note: Note): void {
+    const trip = this.stored.get(tripOf({ leg: origin }));
+    if (trip) {
+      this.stored.put({ ...trip, notes: { ...trip.notes, [origin]: { ...trip.notes?.[origin], ...note } } });
+    }
+  }
+
+  /** Cancels stops. With `isWhole`, they are all the open stops of their trips. */
+  cancel(stops: readonly ShownStop[], isWhole = false): void {
+    stops.filter((each) => each.isUnreserved).forEach((each) => this.note(each, { isDropped: true }));
+    const held = stops.filter((each) => each.state === 'CONFIRMED');
+    if (isWhole) {
+      new Set(held.map(tripOf)).forEach((trip) => this.place('cancel', { trip }));
+    } else {
+      held.forEach((stop) => this.place('cancel', { trip: tripOf(stop), leg: numberOf(stop) }));
+    }
+  }
+
   /** Reads a trip from the node. While offline, it waits for the connection. */
   async refresh(id: string): Promise<void> {
+    if (!isDigest(id)) {
+      return;
+    }
     const { ok, body } = await driver.ask('trip', { trip: id });
     if (!ok || !body) {
       return;
@@ -88,7 +134,7 @@ class Trips {
     this.stored.put(trip);
     // The driver needs the address and the printed number of each stop without a connection.
     if (isLive(trip)) {
-      trip.legs.forEach((each) => network.need(each.evse));
+      [...trip.legs, ...trip.itinerary?.unreserved ?? []].forEach((each) => network.need(each.evse));
     }
     if (isListed(trip.state) && (hasEnded || lacksRecord(trip))) {
       await this.readRecord(id, hasEnded);

@@ -5,6 +5,8 @@ export const t = texts({
   'status.charging': ['Charging', 'Carregando'],
   'status.reserved': ['Reserved', 'Reservada'],
   'status.waiting': ['On the waiting list', 'Na lista de espera'],
+  'status.unreserved': ['Not reserved', 'Sem reserva'],
+  'status.moved': ['Moved', 'Remarcada'],
   'status.completed': ['Completed', 'Concluída'],
   'status.partial': ['Partly completed', 'Concluída em parte'],
   'status.failed': ['Canceled by the operator', 'Cancelada pela operadora'],
@@ -45,6 +47,12 @@ export const t = texts({
   ],
   window: ['Reserved for', 'Reservado para'],
   target: ['Charge to', 'Carregar até'],
+  'target.now': ['Charge to {battery} here.', 'Carregue até {battery} aqui.'],
+  'unreserved.how': [
+    'The charger may be in use when you arrive.',
+    'O carregador pode estar ocupado quando você chegar.',
+  ],
+  'unreserved.start': ['See the price and start', 'Ver o preço e iniciar'],
   limit: ['Energy limit', 'Limite de energia'],
   'limit.how': [
     'Charging stops at the energy limit or when the reservation ends.',
@@ -82,6 +90,10 @@ export const t = texts({
   'navigate.end': ['Navigate to {place}', 'Como chegar a {place}'],
   billed: ['{energy} · billed {price}', '{energy} · cobrado {price}'],
   'billed.fee': ['Fee billed: {price}', 'Taxa cobrada: {price}'],
+  'billed.moved': [
+    'Fee for moving: {price}. The operator credits it if you charge at this location.',
+    'Taxa de remarcação: {price}. A operadora estorna o valor se você recarregar neste local.',
+  ],
   receipt: ['Receipt', 'Recibo'],
   record: ['Public record', 'Registro público'],
   details: ['Details and changes', 'Detalhes e alterações'],
@@ -112,10 +124,7 @@ export const t = texts({
     'Não é possível estender esta reserva agora.',
   ],
   replace: ['Change charger', 'Trocar de carregador'],
-  'replace.confirm': [
-    'Reserve {n|this charger|# stops}',
-    'Reservar {n|este carregador|# paradas}',
-  ],
+  'replace.confirm': ['Reserve this charger', 'Reservar este carregador'],
   'replace.old': [
     '{n|This reservation is|These reservations are} canceled once the change is confirmed:',
     '{n|Esta reserva será cancelada|Estas reservas serão canceladas} quando a alteração for '
@@ -129,8 +138,20 @@ export const t = texts({
       + 'tempo e com bateria suficiente.',
   ],
   'rest.fine': [
-    'With this change, you arrive in {place} on {time} with {battery}.',
-    'Com esta alteração, você chega a {place} em {time} com {battery}.',
+    'You would arrive in {place} on {time} with {battery}.',
+    'Você chegaria a {place} em {time} com {battery}.',
+  ],
+  'rest.after': [
+    'You would arrive in {place} on {time} with {battery}, if you then also change other stops. '
+      + 'The app shows you those changes next.',
+    'Você chegaria a {place} em {time} com {battery}, se depois também alterar outras paradas. '
+      + 'O app mostra essas alterações em seguida.',
+  ],
+  'rest.short': [
+    'Your reservation at {place} ends before you have charged enough, and other drivers have '
+      + 'reserved the time after it.',
+    'Sua reserva em {place} termina antes de você recarregar o suficiente, e o horário seguinte '
+      + 'está reservado para outros motoristas.',
   ],
   'rest.LOW_BATTERY': [
     'Your battery would drop to {battery} on the way to {place}, which is below your minimum.',
@@ -150,12 +171,7 @@ export const t = texts({
   ],
   'rest.low': ['Battery below your minimum', 'Bateria abaixo do seu mínimo'],
   'rest.broken': ['Does not fit your trip', 'Incompatível com a sua viagem'],
-  'rest.moves': ['Moves {n|# other stop|# other stops}', 'Remarca mais {n|# parada|# paradas}'],
-  'rest.all': [
-    'These stops get new times so that you can reach them. If one is unavailable, nothing changes.',
-    'Estas paradas são remarcadas para você chegar a tempo. Se uma não estiver disponível, nada muda.',
-  ],
-  'rest.move': ['Move stops', 'Remarcar paradas'],
+  'rest.moves': ['Changes {n|# other stop|# other stops}', 'Altera mais {n|# parada|# paradas}'],
   'rest.plan': ['Plan the rest again', 'Planejar o restante de novo'],
   late: ['I am running late', 'Vou me atrasar'],
   'late.ask': [
@@ -163,23 +179,40 @@ export const t = texts({
     'Seu carregador em {place} está reservado para {time}. Se não der tempo, escolha outro horário.',
   ],
   'late.arrival': ['When will you arrive at {place}?', 'A que horas você chega a {place}?'],
-  'late.extended': [
-    'Your charger stays reserved for longer, at the same prices.',
-    'Seu carregador fica reservado por mais tempo, com os mesmos preços.',
+  'change.needed': [
+    '{n|# reservation no longer fits|# reservations no longer fit} your trip.',
+    '{n|# reserva precisa|# reservas precisam} de ajuste para acompanhar a sua viagem.',
   ],
-  'late.covered': ['Your reservation already covers this delay.', 'Sua reserva já cobre esse atraso.'],
-  'late.changed': [
+  'change.review': ['Review changes', 'Revisar alterações'],
+  'change.none': [
+    'Nothing needs to change. Your reservations still fit.',
+    'Não é preciso alterar nada. Suas reservas continuam servindo.',
+  ],
+  'change.failed': [
+    'Your reservations could not be checked. Close this window and try again.',
+    'Não foi possível verificar suas reservas. Feche esta janela e tente de novo.',
+  ],
+  'change.outdated': [
     'Nothing was changed, because the offer is out of date. Check it again before you confirm.',
     'Nada foi alterado, pois a oferta está desatualizada. Confira de novo antes de confirmar.',
   ],
-  'late.free': [
-    'There is no fee if you confirm now. The prices below apply.',
-    'Não há taxa se você confirmar agora. Valem os preços abaixo.',
+  'change.EXTEND': ['Extends your reservation of {time}.', 'Estende sua reserva de {time}.'],
+  'change.MOVE': ['Replaces your reservation of {time}.', 'Substitui sua reserva de {time}.'],
+  'change.CANCEL': ['Cancels your reservation of {time}.', 'Cancela sua reserva de {time}.'],
+  'change.free': ['There is no fee if you confirm now.', 'Não há taxa se você confirmar agora.'],
+  'change.fee': [
+    'You pay a late cancellation fee of up to {price}.',
+    'Você paga até {price} de taxa de cancelamento tardio.',
   ],
-  'late.fee': [
-    'You pay a late cancellation fee of up to {price} if you confirm now. The prices below apply.',
-    'Você paga até {price} de taxa de cancelamento tardio se confirmar agora. Valem os preços abaixo.',
+  'change.credited': [
+    'The operator credits it if you then charge at this location.',
+    'A operadora estorna o valor se você depois recarregar neste local.',
   ],
+  'change.noShow': [
+    'The no-show fee rises from {old} to {price}.',
+    'A taxa de não comparecimento sobe de {old} para {price}.',
+  ],
+  'change.prices': ['Other prices apply, as shown below.', 'Valem outros preços, indicados abaixo.'],
   away: ['{distance} away', 'a {distance}'],
   'problem.failed': [
     'The operator canceled your reservation at {place}.',

@@ -26,6 +26,7 @@ export const t = texts({
   ],
   unknown: ['No trip was found.', 'Nenhuma viagem foi encontrada.'],
   start: ['Leave with at least {n}% battery.', 'Saia com pelo menos {n}% de bateria.'],
+  speed: ['Drive at most {n} km/h.', 'Dirija a no máximo {n} km/h.'],
   reserve: [
     'Allow the battery to drop to {n}% on the way.',
     'Permita que a bateria caia até {n}% no caminho.',

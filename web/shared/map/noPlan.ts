@@ -19,6 +19,7 @@ export interface NoPlan {
   startSocPermille?: number;
   reserveSocPermille?: number;
   arrivalSocPermille?: number;
+  speedMaxKmh?: number;
   waitMaxMs?: number;
   priceMax?: Money;
   pricePerKwhMax?: Money;
@@ -43,6 +44,7 @@ export function noPlanText(why: NoPlan, language: Language): { text: string; tip
   const priced = (price: Money) => ({ price: money(price, language) });
   // Each value is rounded in the direction that still allows the plan.
   tip(why.startSocPermille, (soc) => text('start', { n: Math.ceil(soc / 10) }));
+  tip(why.speedMaxKmh, (n) => text('speed', { n }));
   tip(why.reserveSocPermille, (soc) => text('reserve', { n: Math.floor(soc / 10) }));
   tip(why.arrivalSocPermille, (soc) => text('arrival', { n: Math.floor(soc / 10) }));
   tip(why.waitMaxMs, (ms) => text('wait', { n: Math.ceil(ms / 60_000) }));
