@@ -76,6 +76,12 @@ public static class RoutingLimits
     public const int SmallMapSitesMax = 1_000;
 
     /// <summary>
+    /// Estimated steps for a car's table of a whole small map, which take about a second. With
+    /// more, each of that car's trips gets its own candidates.
+    /// </summary>
+    public const long MapStepsMax = 120_000_000;
+
+    /// <summary>
     /// Nodes of a map on which a trip's candidates are connected over all roads. On a larger map,
     /// only the fastest routes between them are used.
     /// </summary>
@@ -96,6 +102,18 @@ public static class RoutingLimits
     /// </summary>
     public const int CandidateEstimatesMax = 200_000;
 
+    /// <summary>Range of a car beyond which the area of its candidate stops does not grow.
+    /// </summary>
+    public const int CandidateRangeMaxM = 900_000;
+
+    /// <summary>
+    /// Time that a location must save to join the candidates of a journey whose drives are cached.
+    /// </summary>
+    public static TimeSpan NewCandidateSavingMin { get; } = TimeSpan.FromMinutes(15);
+
+    /// <summary>Candidates that a journey keeps. With more, they are chosen afresh.</summary>
+    public const int CandidatesKeptMax = 400;
+
     /// <summary>Attempts with more candidates before a trip is found to have no plan.</summary>
     public const int CandidateRoundsMax = 3;
 
@@ -115,10 +133,21 @@ public static class RoutingLimits
     public const int CurvePointsMax = 64;
 
     /// <summary>
-    /// Partial plans (labels) in one search. At the limit, a search for the fastest plan fails as
-    /// too large, and a search for the cheapest returns the fastest.
+    /// Partial plans (labels) in one search. At the limit, it returns its best plan so far.
     /// </summary>
     public const int LabelsMax = 200_000;
+
+    /// <summary>
+    /// Steps of work for all searches of one request, which take about two seconds. At the limit,
+    /// the request gets the best plan so far, or fails as too complex if there is none.
+    /// </summary>
+    public const long PlanStepsMax = 250_000_000;
+
+    /// <summary>Share of the remaining steps that a search leaves for a possible retry.</summary>
+    public const int RetrySharePermille = 300;
+
+    /// <summary>Steps after which a search checks whether its client has left.</summary>
+    public const int CancelCheckSteps = 500_000;
 
     /// <summary>Maximum number of plans in one result.</summary>
     public const int PlansMax = 5;
@@ -227,6 +256,9 @@ public static class RoutingLimits
     /// </summary>
     public static TimeSpan PromisedPenalty { get; } = TimeSpan.FromSeconds(1);
 
+    /// <summary>Time penalty for a stop that cannot be reserved.</summary>
+    public static TimeSpan UnreservedPenalty { get; } = TimeSpan.FromHours(1);
+
     /// <summary>
     /// Maximum number of parts in which a table of drives between stops is computed. Each part
     /// needs memory for the whole graph.
@@ -239,7 +271,7 @@ public static class RoutingLimits
     /// <summary>
     /// Tables of drives between stops in the cache. The least recently used is dropped.
     /// </summary>
-    public const int LegTablesMax = 8;
+    public const int LegTablesMax = 256;
 
     /// <summary>Estimated memory of those tables. The newest one is always kept.</summary>
     public const int LegTableBytesMax = 96 * 1024 * 1024;

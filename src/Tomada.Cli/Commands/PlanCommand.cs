@@ -87,6 +87,17 @@ internal static class PlanCommand
         }
 
         PlanResult result = planner.Plan(Query(parsed, world), world.View());
+        if (result is PlanResult.NoPlan && world.Sites.IsEmpty
+            && parsed.GetValue(s_stations) is { } path)
+        {
+            throw UserException.Configuration(
+                $"{path}: no usable EVSE is left: "
+                + string.Join("; ", world.LeftOut.Select(each => $"{each.Value} {each.Key}"))
+                + (parsed.GetValue(s_price) is null
+                    ? "; use --price to include unpriced connectors"
+                    : ""));
+        }
+
         ImmutableArray<PlanBody> plans = result is PlanResult.Found found
             ? [.. found.Plans.Select(plan => PlanBodies.Of(plan, world.ZoneOf))]
             : [];
@@ -118,7 +129,7 @@ internal static class PlanCommand
         PlanPositions positions = new(world.Roads);
         request = positions.Resolve(request);
         return PlanReading.TryRead(
-            request, Now(), [world.Currency], out TripQuery? query, out string? why)
+            request, Now(), world.Currencies, out TripQuery? query, out string? why)
             ? positions.AddWays(query) with
             {
                 Currency = world.Currency,

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Tomada.Common;
 using Tomada.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -37,10 +36,9 @@ public sealed class FileStations
     {
         StationList list = StationList.Read(path);
 
-        // Prices in several currencies are not compared: the one of most tariffs is planned in.
-        Currency currency = list.Prices.CountBy(each => each.Tariff.Currency)
-            .OrderByDescending(each => each.Value).Select(each => each.Key)
-            .FirstOrDefault(Currency.Brl);
+        ImmutableArray<Currency> currencies = [.. list.Prices.CountBy(each => each.Tariff.Currency)
+            .OrderByDescending(each => each.Value).Select(each => each.Key)];
+        Currency currency = currencies.FirstOrDefault(Currency.Brl);
         FileStations stations = new(
             list, pricePerKwh is { } price ? Usual(currency, price) : null, departure);
         RoadAccess?[] ways = new RoadAccess?[list.Sites.Count];
@@ -51,19 +49,15 @@ public sealed class FileStations
             i => ways[i] = RoadSnap.Attach(roads, list.Sites[i].At, PositionRole.Charger));
         ImmutableArray<ChargingSite> sites = [.. list.Sites
             .Select((each, i) => stations.SiteOf(each, ways[i], roads)).OfType<ChargingSite>()];
-        return sites.Length > 0
-            ? new OfflineWorld(roads, sites, (_, _, _) => new Money(0, currency), currency,
-                list.LeftOut)
-            {
-                Outlook = stations.OutlookOf,
-                Busy = stations.Busy,
-                PriceAtPlug = stations.Price,
-                ZoneOf = id => stations._evses[id].Site.Hours.Zone,
-            }
-            : throw UserException.Configuration(
-                $"{path}: no usable EVSE is left: "
-                + string.Join("; ", list.LeftOut.Select(each => $"{each.Value} {each.Key}"))
-                + (pricePerKwh is null ? "; use --price to include unpriced connectors" : ""));
+        return new OfflineWorld(
+            roads, sites, (_, _, _) => new Money(0, currency), currency, list.LeftOut)
+        {
+            Currencies = currencies,
+            Outlook = stations.OutlookOf,
+            Busy = stations.Busy,
+            PriceAtPlug = stations.Price,
+            ZoneOf = id => stations._evses[id].Site.Hours.Zone,
+        };
     }
 
     private static OcpiTariff Usual(Currency currency, decimal pricePerKwh) => new(

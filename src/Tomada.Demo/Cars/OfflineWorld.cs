@@ -19,6 +19,9 @@ public sealed record OfflineWorld(
     Currency Currency,
     IReadOnlyDictionary<string, int> LeftOut)
 {
+    /// <summary>The currencies of all prices, the most common first.</summary>
+    public ImmutableArray<Currency> Currencies { get; init; } = [Currency];
+
     /// <summary>What is known of an EVSE; the demo's all work.</summary>
     public Func<EvseId, Outlook> Outlook { get; init; } = _ => Routing.Outlook.Good;
 

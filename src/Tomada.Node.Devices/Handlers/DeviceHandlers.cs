@@ -82,7 +82,10 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _ledger, _submitter, options.Logger, options.Emsp, options.SignedValues);
         _receipts = new ReceiptHandler(broker, store, options.Receipts);
         Statuses = new EvseStatuses(_ledger, _stations);
-        Plans = new(_ledger, Statuses.ForPlans, options.Roads, options.Owners, options.Logger);
+        Plans = new(_ledger, Statuses.ForPlans, options.Roads, options.Owners, options.Logger)
+        {
+            AdHocLimits = options.Emsp.Spending.Present,
+        };
         BackendTrips = new BackendTrips(_ledger, Plans, _loop, options.Owners);
         _ends = new EndSearch(options.Store, _inputs.Writer.WriteAsync);
         _own = new OwnTrips(_ledger, store, _ends);

@@ -102,6 +102,9 @@ public static class PublicApiLimits
     /// <summary>Size of a plan request. A larger one gets 413.</summary>
     public const int PlanBytesMax = 16_384;
 
+    /// <summary>Plans that are computed at once. Further ones wait.</summary>
+    public const int PlansAtOnceMax = 2;
+
     /// <summary>Plan requests that run or wait. Further ones get 503.</summary>
     public const int PlansWaitingMax = 8;
 

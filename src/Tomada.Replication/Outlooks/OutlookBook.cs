@@ -17,10 +17,6 @@ public readonly record struct OutlookView(OutlookBook Book, long AtMs)
 {
     /// <summary>What is believed of an EVSE.</summary>
     public Believed Of(EvseId evse) => Book.Of(evse, AtMs);
-
-    /// <summary>Whether the same is believed at another moment.</summary>
-    public bool IsSameAs(OutlookView other) =>
-        Book.Epoch == other.Book.Epoch && AtMs < Book.EndsMs && other.AtMs < other.Book.EndsMs;
 }
 
 /// <summary>
@@ -35,23 +31,18 @@ public sealed class OutlookBook
     private readonly ImmutableSortedDictionary<long, int> _expiries;
 
     private OutlookBook(
-        ImmutableSortedDictionary<EvseId, Kept> kept, ImmutableSortedDictionary<long, int> expiries,
-        long epoch)
+        ImmutableSortedDictionary<EvseId, Kept> kept, ImmutableSortedDictionary<long, int> expiries)
     {
-        (_kept, _expiries, Epoch) = (kept, expiries, epoch);
+        (_kept, _expiries) = (kept, expiries);
         EndsMs = expiries.Keys.FirstOrDefault(long.MaxValue);
     }
-
-    /// <summary>Grows with each change of a forecast, but not when one is repeated.</summary>
-    public long Epoch { get; }
 
     /// <summary>When the first forecast expires, in monotonic milliseconds.</summary>
     public long EndsMs { get; }
 
     /// <summary>A book without forecasts.</summary>
     public static OutlookBook Empty { get; } = new(
-        ImmutableSortedDictionary<EvseId, Kept>.Empty, ImmutableSortedDictionary<long, int>.Empty,
-        0);
+        ImmutableSortedDictionary<EvseId, Kept>.Empty, ImmutableSortedDictionary<long, int>.Empty);
 
     /// <summary>Adds a message. It ignores EVSEs that are not on the ledger, or that have a newer
     /// forecast.</summary>
@@ -62,7 +53,11 @@ public sealed class OutlookBook
         OutlookContent content, ImmutableSortedDictionary<EvseId, Evse> evses, long nowMs)
     {
         Draft draft = new(_kept.ToBuilder(), _expiries.ToBuilder());
-        bool isChanged = nowMs >= EndsMs && draft.Prune(evses, nowMs);
+        if (nowMs >= EndsMs)
+        {
+            draft.Prune(evses, nowMs);
+        }
+
         Kept? last = null;
         SortedList<long, int> expiries = [];
         foreach (EvseOutlook each in content.Evses)
@@ -78,7 +73,6 @@ public sealed class OutlookBook
             bool isAlike = last?.Outlook.Condition == each.Condition
                 && last.Outlook.Taken.AsSpan().SequenceEqual(each.Taken);
             last = isAlike ? last! : new(each, content.Slots, content.At, nowMs + content.ValidMs);
-            isChanged = isChanged || held is null || !last.SaysTheSame(held);
             expiries[last.UntilMs] = expiries.GetValueOrDefault(last.UntilMs) + 1;
             if (held is not null)
             {
@@ -93,10 +87,12 @@ public sealed class OutlookBook
             draft.Count(untilMs, change);
         }
 
-        isChanged |= draft.Forecasts.Count > evses.Count && draft.Prune(evses, nowMs);
-        return new OutlookBook(
-            draft.Forecasts.ToImmutable(), draft.Expiries.ToImmutable(),
-            isChanged ? Epoch + 1 : Epoch);
+        if (draft.Forecasts.Count > evses.Count)
+        {
+            draft.Prune(evses, nowMs);
+        }
+
+        return new OutlookBook(draft.Forecasts.ToImmutable(), draft.Expiries.ToImmutable());
     }
 
     /// <summary>Returns the forecast of an EVSE.</summary>
@@ -133,9 +129,8 @@ public sealed class OutlookBook
         ImmutableSortedDictionary<EvseId, Kept>.Builder Forecasts,
         ImmutableSortedDictionary<long, int>.Builder Expiries)
     {
-        /// <summary>Removes expired and withdrawn EVSEs, and returns whether there were any.
-        /// </summary>
-        public bool Prune(ImmutableSortedDictionary<EvseId, Evse> evses, long nowMs)
+        /// <summary>Removes expired and withdrawn EVSEs.</summary>
+        public void Prune(ImmutableSortedDictionary<EvseId, Evse> evses, long nowMs)
         {
             KeyValuePair<EvseId, Kept>[] gone =
             [
@@ -147,8 +142,6 @@ public sealed class OutlookBook
                 Forecasts.Remove(evse);
                 Count(forecast.UntilMs, -1);
             }
-
-            return gone.Length > 0;
         }
 
         public void Count(long untilMs, int change)
@@ -165,18 +158,5 @@ public sealed class OutlookBook
         }
     }
 
-    private sealed record Kept(EvseOutlook Outlook, SlotGrid Slots, Timestamp At, long UntilMs)
-    {
-        /// <summary>Returns whether both agree about the time that lies ahead.</summary>
-        public bool SaysTheSame(Kept earlier) =>
-            Outlook.Condition == earlier.Outlook.Condition
-            && (Outlook.Taken.Length + earlier.Outlook.Taken.Length == 0 || HasSameTimes(earlier));
-
-        private bool HasSameTimes(Kept earlier) =>
-            Outlook.Windows(Slots).SequenceEqual(earlier.Outlook.Windows(earlier.Slots)
-                .Where(each => each.Until > Slots.From)
-                .Select(each => each.From < Slots.From
-                    ? each with { From = Slots.From }
-                    : each));
-    }
+    private sealed record Kept(EvseOutlook Outlook, SlotGrid Slots, Timestamp At, long UntilMs);
 }

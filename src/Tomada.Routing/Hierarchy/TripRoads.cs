@@ -45,6 +45,9 @@ internal sealed class TripRoads
                 }
             }
         }
+
+        // The result is cached, and must not hold the memory of the searches.
+        (_search, _added, _sums) = (new(_hierarchy), [], []);
     }
 
     /// <summary>The graph's nodes, by their numbers here.</summary>

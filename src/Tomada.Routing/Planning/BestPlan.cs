@@ -1,3 +1,5 @@
+using Tomada.Primitives;
+
 namespace Tomada.Routing;
 
 /// <summary>
@@ -15,11 +17,13 @@ internal sealed class BestPlan
     private static readonly CostWeights s_balanced = new(0, 0, 1_200);
 
     private readonly CostAhead _time;
-    private readonly SearchAim _aim;
+    private readonly Label? _fastest;
 
     /// <summary>When any plan must have arrived: the fastest one's time and half of it again.
     /// </summary>
     private readonly long _latestMs;
+    private SearchAim _aim;
+    private SearchEnd? _explored;
 
     public BestPlan(Journey journey)
     {
@@ -39,12 +43,11 @@ internal sealed class BestPlan
 
         SearchEnd fastest = Search(_aim);
         IsTooLarge = fastest.IsTooLarge;
-        End = fastest.End;
-        _latestMs = End is null ? long.MaxValue : LatestMs(End);
-        if (End is { } some && journey.Query.Objective != Objective.Fastest)
+        _fastest = fastest.End;
+        if (_fastest is not null)
         {
-            _aim = OtherAim(CostWeights.Of(journey.Query.Objective), some);
-            End = Search(_aim).End ?? some;
+            _latestMs = LatestMs(_fastest);
+            _aim = _aim with { UnreservedMax = _fastest.Unreserved };
         }
     }
 
@@ -53,8 +56,13 @@ internal sealed class BestPlan
     /// <summary>Whether the search gave up before it found any plan.</summary>
     public bool IsTooLarge { get; }
 
-    /// <summary>The end of the best plan; null when there is none.</summary>
-    public Label? End { get; }
+    public bool HasPlan => _fastest is not null;
+
+    /// <summary>
+    /// The end of the best plan; null when there is none. The first call runs the search for an
+    /// objective other than time.
+    /// </summary>
+    public Label? End => field ??= _fastest is null ? null : Optimize(_fastest);
 
     /// <summary>
     /// The best plan, and those that leave out one of its sites, in the order of the objective;
@@ -67,7 +75,7 @@ internal sealed class BestPlan
         foreach (SearchAim aim in Journey.Query.PlansMax == 1 ? [] : Alternatives(End!))
         {
             bool isEnough = others.Count >= Math.Min(2, Journey.Query.PlansMax - 1);
-            if (aim.Without is null && isEnough)
+            if (Journey.Budget.IsSpent || (aim.Without is null && isEnough))
             {
                 continue;
             }
@@ -78,13 +86,29 @@ internal sealed class BestPlan
             }
         }
 
-        CostWeights weights = CostWeights.Of(Journey.Query.Objective);
-        return others.OrderBy(each => CostOf(each, weights)).ThenBy(each => each.Price)
+        return others.OrderBy(each => CostOf(each, _aim.Weights)).ThenBy(each => each.Price)
             .Take(Journey.Query.PlansMax - 1).Prepend(End!);
     }
 
-    /// <summary>How far the car gets when there is no plan.</summary>
-    public SearchEnd Explore() => PlanSearch.Run(Journey, _aim with { IsExploring = true });
+    /// <summary>Returns how far the car gets when there is no plan.</summary>
+    public SearchEnd Explore()
+    {
+        // Most of the remaining steps are for the advice.
+        using IDisposable advice = Journey.Budget.KeepBack(1000 - RoutingLimits.RetrySharePermille);
+        return _explored ??= PlanSearch.Run(Journey, _aim with { IsExploring = true });
+    }
+
+    private Label Optimize(Label fastest)
+    {
+        CostWeights weights = CostWeights.Of(Journey.Query.Objective);
+        if (weights.IsTimeAlone || OtherAim(weights, fastest) is not { } aim)
+        {
+            return fastest;
+        }
+
+        _aim = aim;
+        return Search(aim).End ?? fastest;
+    }
 
     private SearchEnd Search(SearchAim aim)
     {
@@ -115,26 +139,36 @@ internal sealed class BestPlan
             };
         }
 
-        if (Journey.Query.Objective == Objective.Fastest)
+        if (Journey.Query.Objective == Objective.Fastest && OtherAim(s_balanced, best) is { } both)
         {
-            yield return OtherAim(s_balanced, best) with
-            {
-                GapPermille = RoutingLimits.AlternativeGapPermille,
-            };
+            yield return both with { GapPermille = RoutingLimits.AlternativeGapPermille };
         }
     }
 
-    private SearchAim OtherAim(CostWeights weights, Label fastest)
+    /// <summary>Returns null if the aim would have to compare different currencies.</summary>
+    private SearchAim? OtherAim(CostWeights weights, Label fastest)
     {
+        Currency[] priced = weights.MinorMs == 0
+            ? []
+            : [.. StopsOf(fastest).Select(stop => stop.Charge!.Price.Currency).Distinct()];
+        if (priced.Length > 1)
+        {
+            return null;
+        }
+
         // Each drive's cost was rounded down by itself.
         long cost = CostOf(fastest, weights) + (2 * RoutingLimits.StopsMax);
         return new SearchAim(
             weights,
             new CostAhead(Journey, weights),
-            _time,
+            Journey.HasUnreserved ? new(Journey, default, countsPenalties: false) : _time,
             LatestMs(fastest),
             cost,
-            Journey.Query.GapPermille);
+            Journey.Query.GapPermille)
+        {
+            Currency = weights.MinorMs == 0 ? null : priced.FirstOrDefault(Journey.Query.Currency),
+            UnreservedMax = fastest.Unreserved,
+        };
     }
 
     private long LatestMs(Label best)
@@ -148,16 +182,18 @@ internal sealed class BestPlan
     {
         int drivenWh = Journey.StartWh - end.EnergyWh;
         long aversionMs = 0;
+        long price = 0;
         foreach (Label stop in StopsOf(end))
         {
             drivenWh += stop.EnergyWh - stop.Parent!.EnergyWh;
             aversionMs += stop.Charge!.Option.AversionMs;
+            price += stop.Charge.Price.Amount;
         }
 
         return (end.TimeMs - Journey.Query.Departure.UnixMs) + aversionMs
             + (long)(drivenWh * weights.DrivenWhMs)
             + (end.Stops * weights.StopMs)
-            + (long)(end.Price * weights.MinorMs);
+            + (long)(price * weights.MinorMs);
     }
 
     private static List<Label> StopsOf(Label end)

@@ -44,13 +44,22 @@ internal sealed class CostAhead
     private readonly CostWeights _weights;
     private readonly long[] _uncharged;
     private readonly long[] _charged;
+    private readonly long[] _penaltyMs;
     private readonly NodeQueue _open;
     private readonly double _whMs;
     private readonly long _roundingMs;
 
-    public CostAhead(Journey journey, CostWeights weights)
+    /// <param name="journey">The journey.</param>
+    /// <param name="weights">What is counted besides time.</param>
+    /// <param name="countsPenalties">Whether to count the penalty of unreserved stops.</param>
+    public CostAhead(Journey journey, CostWeights weights, bool countsPenalties = true)
     {
         _journey = journey;
+        _penaltyMs = Array.ConvertAll(
+            journey.Options,
+            here => countsPenalties && here?.Any(each => each.IsReservable) == false
+                ? (long)RoutingLimits.UnreservedPenalty.TotalMilliseconds
+                : 0);
         _weights = weights;
         _whMs = (3_600_000.0 / journey.StrongestW) + (weights.MinorMs * journey.PriceFloorPerWh);
 
@@ -122,7 +131,7 @@ internal sealed class CostAhead
             least[stop] = _journey.Options[stop] is null ? Closed : Never;
             foreach (Leg leg in segment.Last[stop] ?? [])
             {
-                Offer(_open, least, stop, beyond + CostOf(leg, whMs) + stopMs);
+                Offer(_open, least, stop, beyond + CostOf(leg, whMs) + stopMs + _penaltyMs[stop]);
             }
         }
 
@@ -133,11 +142,12 @@ internal sealed class CostAhead
             reached = least[stop];
             start = Math.Min(start, reached + toOrigin[stop]);
             long cost = reached + stopMs;
+            _journey.Budget.Spend(PlanBudget.SlotSteps + _journey.Legs.To(stop).Length);
             foreach (ref readonly Leg leg in _journey.Legs.To(stop))
             {
                 if (leg.EnergyWh <= mostWh)
                 {
-                    Offer(_open, least, leg.Stop, cost + CostOf(leg, whMs));
+                    Offer(_open, least, leg.Stop, cost + CostOf(leg, whMs) + _penaltyMs[leg.Stop]);
                 }
             }
         }

@@ -19,12 +19,14 @@ internal sealed class Journey
         VehicleModel car,
         LegTable legs,
         PlacedSite[] sites,
-        PlannerView view)
+        PlannerView view,
+        PlanBudget budget)
     {
         Query = query;
         Car = car;
         Legs = legs;
         View = view;
+        Budget = budget;
         ReserveWh = car.WhAt(query.ReserveSocPermille);
         ArrivalWh = car.WhAt(query.ArrivalSocPermille ?? query.ReserveSocPermille);
         ChargeMaxWh = (int)((long)car.BatteryWh * query.ChargeMaxPermille / 1000);
@@ -32,6 +34,7 @@ internal sealed class Journey
         Options = new StopOptions(query, car, view).ByStop(legs, sites);
         MarginWh = car.WhAt(RoutingLimits.MarginPermille);
         HasAversions = Options.Any(here => here?.Any(each => each.AversionMs > 0) == true);
+        HasUnreserved = Options.Any(here => here?.Any(each => !each.IsReservable) == true);
         StrongestW = Math.Max(1, Options.Max(
             here => here?.Max(each => each.Curve.StrongestW)) ?? 1);
         PriceFloorPerWh = FloorOf(Options);
@@ -43,6 +46,8 @@ internal sealed class Journey
         {
             _segments[i] = SegmentOf(nodes[i], nodes[i + 1], i);
         }
+
+        budget.Spend((long)PlanBudget.SiteSteps * sites.Sum(each => each.Site.Evses.Length));
     }
 
     public TripQuery Query { get; }
@@ -53,6 +58,8 @@ internal sealed class Journey
     public LegTable Legs { get; }
 
     public PlannerView View { get; }
+
+    public PlanBudget Budget { get; }
 
     public int ReserveWh { get; }
 
@@ -65,6 +72,9 @@ internal sealed class Journey
 
     /// <summary>Whether some stops count as more than their time.</summary>
     public bool HasAversions { get; }
+
+    /// <summary>Whether some stops cannot be reserved.</summary>
+    public bool HasUnreserved { get; }
 
     public int StartWh { get; }
 
@@ -136,6 +146,7 @@ internal sealed class Journey
         long timeMs, long parkedMs, long windowFromMs, TimeSpan charging,
         IReadOnlyList<TimeWindow> busy)
     {
+        Budget.Spend(PlanBudget.SlotSteps + busy.Count);
         Slot? found = Find(charging);
         return found is { } slot && slot.ChargeUntil.UnixMs < timeMs
             && Find(new Timestamp(timeMs).Since(slot.ChargeFrom)) is { } whole
@@ -177,6 +188,7 @@ internal sealed class Journey
             : Legs.BoundWh;
         int lastWh = Math.Max(0, ChargeMaxWh - Math.Min(ReserveWh, ArrivalWh));
         List<Leg> first = _search.Between(origin, firstWh, isBackward: false, target);
+        Budget.Spend(Legs.SearchSteps * 2);
         Leg[] direct = [.. first.Where(leg => leg.Stop == StopCount)];
         first.RemoveAll(leg => leg.Stop == StopCount || Options[leg.Stop] is null);
         if (Legs.StopOf(origin) is >= 0 and int here && Options[here] is not null)

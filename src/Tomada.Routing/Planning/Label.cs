@@ -15,7 +15,7 @@ namespace Tomada.Routing;
 /// </param>
 /// <param name="EnergyWh">What the battery holds.</param>
 /// <param name="Cost">What the objective counts so far, in ms (<see cref="CostWeights"/>).</param>
-/// <param name="Price">What was paid, in minor units.</param>
+/// <param name="Price">What was paid in the counted currency, in minor units.</param>
 /// <param name="Stops">How often it charged.</param>
 /// <param name="Parent">Where it came from; null at the start.</param>
 /// <param name="By">How its drive was found; meaningless where it charged.</param>
@@ -37,6 +37,10 @@ internal sealed record Label(
     private static readonly long s_windowLeadMs =
         (RoutingLimits.SlackBefore - RoutingLimits.PlugIn).Ticks / TimeSpan.TicksPerMillisecond;
 
+    /// <summary>How many of its stops cannot be reserved.</summary>
+    public int Unreserved { get; } =
+        (Parent?.Unreserved ?? 0) + (Charge?.Option.IsReservable == false ? 1 : 0);
+
     /// <summary>Whether a label that dominates it came after it.</summary>
     public bool IsDropped { get; set; }
 
@@ -57,7 +61,8 @@ internal sealed record Label(
             && IsNoLater(AsIfThereMs, other.AsIfThereMs, by.TimeStepMs)
             && (Cost <= other.Cost || !by.Cost)
             && (Price <= other.Price || (!by.Price && !IsTie(other)))
-            && (Stops <= other.Stops || !by.Stops);
+            && (Stops <= other.Stops || !by.Stops)
+            && Unreserved <= other.Unreserved;
 
     private static bool IsNoLater(long timeMs, long otherMs, long stepMs) =>
         stepMs == 1 ? timeMs <= otherMs : timeMs / stepMs <= otherMs / stepMs;
@@ -95,22 +100,25 @@ internal sealed record KeptFor(long TimeStepMs, bool Cost, bool Price, bool Stop
 internal sealed record Charge(StopOption Option, EvseId Evse, Slot Slot, Money Price);
 
 /// <summary>The labels of each state that no other label there dominates.</summary>
-internal sealed class Frontier(int states, KeptFor by)
+internal sealed class Frontier(int states, KeptFor by, PlanBudget budget)
 {
     private readonly List<Label>?[] _kept = new List<Label>?[states];
 
     /// <summary>
     /// Whether a kept label dominates every one there that is no better than this in anything.
     /// </summary>
-    public bool Beats(int state, long timeMs, int energyWh, long cost, long price, int stops)
+    public bool Beats(
+        int state, long timeMs, int energyWh, long cost, long price, int stops, int unreserved)
     {
+        budget.Spend((_kept[state]?.Count ?? 0) / 2);
         foreach (Label kept in _kept[state] ?? [])
         {
             // Of equal times the price decides, which is not known yet.
             if (kept.EnergyWh >= energyWh && kept.TimeMs < timeMs && kept.AsIfThereMs <= timeMs
                 && (kept.Cost <= cost || !by.Cost)
                 && (kept.Price <= price || !by.Price)
-                && (kept.Stops <= stops || !by.Stops))
+                && (kept.Stops <= stops || !by.Stops)
+                && kept.Unreserved <= unreserved)
             {
                 return true;
             }
@@ -126,6 +134,7 @@ internal sealed class Frontier(int states, KeptFor by)
     {
         ref List<Label>? labels = ref _kept[label.State];
         labels ??= [];
+        budget.Spend(labels.Count + PlanBudget.SlotSteps);
         foreach (Label kept in labels)
         {
             if (kept.Dominates(label, by))

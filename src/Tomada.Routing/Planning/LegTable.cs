@@ -61,6 +61,9 @@ internal sealed class LegTable
     /// <summary>A rough estimate of its memory.</summary>
     public long Bytes => (32L * _out.Length) + (700L * Arcs.NodeCount);
 
+    /// <summary>The most work of one search for the drives from or to a spot.</summary>
+    public long SearchSteps => 20L * _shortcuts.Sum(each => each.Core.Count);
+
     /// <summary>The number of a node's stop; negative when no site stands there.</summary>
     public int StopOf(int node) => node < _stopOf.Length ? _stopOf[node] : -1;
 

@@ -20,11 +20,12 @@ internal sealed class NoPlanAdvice
         _search = search;
     }
 
-    /// <param name="journey">The journey without a plan.</param>
+    /// <param name="none">The search that found no plan.</param>
     /// <param name="search">Searches another query.</param>
-    public static PlanResult.NoPlan For(Journey journey, Func<TripQuery, BestPlan> search)
+    public static PlanResult.NoPlan For(BestPlan none, Func<TripQuery, BestPlan> search)
     {
-        NoPlanAdvice advice = new(journey.Query, search);
+        FailingLeg failing = FailingDrive.Of(none);
+        NoPlanAdvice advice = new(none.Journey.Query, search);
         PlanChange?[] changes =
         [
             advice.StartSoc(),
@@ -38,15 +39,14 @@ internal sealed class NoPlanAdvice
             advice.AllowAvoided(),
             advice.AnyConnector(),
         ];
-        return new PlanResult.NoPlan(
-            FailingDrive.Of(search(journey.Query)), [.. changes.OfType<PlanChange>()]);
+        return new PlanResult.NoPlan(failing, [.. changes.OfType<PlanChange>()]);
     }
 
     private TripPlan? Plan(TripQuery query) => _search(query) is { End: { } end, Journey: var at }
         ? PlanReader.Read(at, end)
         : null;
 
-    private bool IsEnough(TripQuery query) => _search(query).End is not null;
+    private bool IsEnough(TripQuery query) => _search(query).HasPlan;
 
     /// <summary>
     /// More charge never loses a plan, so halving finds the least that is enough.
@@ -130,7 +130,7 @@ internal sealed class NoPlanAdvice
     private PlanChange.PricePerKwhCap? PricePerKwhCap() => _query.PricePerKwhMax is not null
         && Plan(_query with { PricePerKwhMax = null, Objective = Objective.Cheapest }) is { } plan
             ? new PlanChange.PricePerKwhCap(new Money(
-                plan.Stops.Max(stop =>
+                plan.Stops.Where(stop => stop.Price.Currency == plan.Price.Currency).Max(stop =>
                     ((stop.Price.Amount * 1000) + stop.EnergyWh - 1) / stop.EnergyWh),
                 plan.Price.Currency))
             : null;

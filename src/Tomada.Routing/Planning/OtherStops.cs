@@ -74,7 +74,10 @@ internal sealed class OtherStops
                 && _journey.Options[leg.Stop] is { } options
                 && before.EnergyWh - leg.EnergyWh >= _journey.LeastWhAt(stopState))
             {
-                ways.AddRange(options.Select(option => WayOf(before, next, option, leg, then)));
+                // Taking another EVSE must not cost the driver her reservation.
+                ways.AddRange(options
+                    .Where(option => option.IsReservable || !stop.Charge!.Option.IsReservable)
+                    .Select(option => WayOf(before, next, option, leg, then)));
             }
         }
 
@@ -137,7 +140,8 @@ internal sealed class OtherStops
     private IEnumerable<OtherStop> Serve(Way way, Label before, Label next)
     {
         TimeSpan charging = way.Option.Curve.TimeBetween(way.ArrivalWh, way.DepartureWh);
-        foreach (EvseId evse in way.Option.Evses.Where(each => !_used.Contains(each)))
+        foreach (EvseId evse in way.Option.Evses.Where(each => !_used.Contains(each))
+            .TakeWhile((_, index) => index == 0 || !_journey.Budget.IsSpent))
         {
             if (_journey.FindSlot(
                 way.ArrivalMs, way.ParkedMs, before.WindowFromMs, charging,
@@ -147,18 +151,21 @@ internal sealed class OtherStops
             }
 
             int energyWh = way.DepartureWh - way.ArrivalWh;
+            _journey.Budget.Spend(PlanBudget.PriceSteps);
             Money? price = _journey.View.PriceOf(
                 way.Option, evse, energyWh, new TimeWindow(slot.ChargeFrom, slot.ChargeUntil));
             long nextMs = Journey.LeavesMs(slot, way.ArrivalMs) + way.OnwardMs;
-            if (price?.Currency == _journey.Query.Currency)
+            TripQuery query = _journey.Query;
+            if (price is { } money && (query.MixCurrencies || money.Currency == query.Currency))
             {
                 yield return new OtherStop(
                     evse,
                     way.Option.Site.Id,
                     slot.Window,
                     energyWh,
-                    price.Value,
-                    TimeSpan.FromMilliseconds(nextMs - next.TimeMs, 0));
+                    money,
+                    TimeSpan.FromMilliseconds(nextMs - next.TimeMs, 0),
+                    way.Option.IsReservable);
             }
         }
     }

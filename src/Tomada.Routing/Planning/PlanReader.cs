@@ -38,6 +38,10 @@ internal static class PlanReader
         }
 
         legs.Add(drive ?? Nowhere(journey.Query.To));
+        Currency currency = stops.TrueForAll(stop => stop.Price.Currency != journey.Query.Currency)
+            && stops is [var first, ..] ? first.Price.Currency : journey.Query.Currency;
+        long total =
+            stops.Where(stop => stop.Price.Currency == currency).Sum(stop => stop.Price.Amount);
         return new TripPlan(
             [.. legs],
             [.. stops],
@@ -48,7 +52,7 @@ internal static class PlanReader
             end.EnergyWh,
             journey.Car.SocPermille(end.EnergyWh),
             drivenWh,
-            new Money(end.Price, journey.Query.Currency));
+            new Money(total, currency));
     }
 
     private static PlanVia ViaOf(Journey journey, Label label)
@@ -88,6 +92,9 @@ internal static class PlanReader
             car.SocPermille(label.EnergyWh),
             label.EnergyWh - arrived.EnergyWh,
             charge.Price,
-            charge.Option.Outlook);
+            charge.Option.Outlook)
+        {
+            IsReservable = charge.Option.IsReservable,
+        };
     }
 }

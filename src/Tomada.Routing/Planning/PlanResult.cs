@@ -36,9 +36,10 @@ public abstract record PlanResult
         FailingLeg Failing, ImmutableArray<PlanChange> Changes) : PlanResult;
 
     /// <summary>
-    /// The search met <see cref="RoutingLimits.LabelsMax"/> before it found a plan.
+    /// The request reached <see cref="RoutingLimits.PlanStepsMax"/> or
+    /// <see cref="RoutingLimits.LabelsMax"/> before it found a plan.
     /// </summary>
-    public sealed record SearchTooLarge(int Labels) : PlanResult;
+    public sealed record SearchTooLarge : PlanResult;
 }
 
 /// <summary>Where a journey ends early.</summary>

@@ -4,7 +4,7 @@ namespace Tomada.Routing;
 
 /// <summary>The end of one search: the label at the end, or how far the car got.</summary>
 /// <param name="End">The best label at the end; null: there is none.</param>
-/// <param name="IsTooLarge">Whether the search gave up.</param>
+/// <param name="IsTooLarge">Whether the search gave up without a plan.</param>
 /// <param name="MostWh">The most energy in each state; -1 where the car did not get.</param>
 internal sealed record SearchEnd(Label? End, bool IsTooLarge, int[] MostWh);
 
@@ -26,6 +26,12 @@ internal sealed record SearchAim(
     /// <summary>EVSEs that are not used beside those of the query.</summary>
     public IReadOnlySet<EvseId>? Without { get; init; }
 
+    /// <summary>The only currency to use, where the query allows several; default: any.</summary>
+    public Currency? Currency { get; init; }
+
+    /// <summary>The most stops that cannot be reserved.</summary>
+    public int UnreservedMax { get; init; } = RoutingLimits.StopsMax;
+
     /// <summary>Whether the aim is to see how far the car gets, not a plan.</summary>
     public bool IsExploring { get; init; }
 }
@@ -46,6 +52,7 @@ internal sealed class PlanSearch
     private readonly int[] _mostWh;
     private readonly PriorityQueue<Label, (long First, long Second, int Number)> _open = new();
     private int _labels;
+    private Label? _best;
 
     private PlanSearch(Journey journey, SearchAim aim)
     {
@@ -54,18 +61,23 @@ internal sealed class PlanSearch
         CostMax = aim.CostMax;
         TripQuery query = journey.Query;
         bool isTime = aim.Weights.IsTimeAlone;
-        _frontier = new Frontier(journey.StateCount, new KeptFor(
+        KeptFor keptFor = new(
             TimeStepMs: isTime ? 1 : Ms(RoutingLimits.AlikeTimeStep),
             Cost: !isTime || journey.HasAversions,
             Price: query.PriceMax is not null,
-            Stops: query.StopsMax < RoutingLimits.StopsMax));
+            Stops: query.StopsMax < RoutingLimits.StopsMax);
+        _frontier = new Frontier(journey.StateCount, keptFor, journey.Budget);
         _mostWh = new int[journey.StateCount];
         Array.Fill(_mostWh, -1);
+        NoteEnergy(journey.StateOfOrigin(0), journey.StartWh);
     }
 
     public Journey Journey => _journey;
 
     public SearchAim Aim => _aim;
+
+    /// <summary>The currency whose amounts the labels add up.</summary>
+    public Currency Counted => _aim.Currency ?? _journey.Query.Currency;
 
     /// <summary>What a plan may cost at most; falls with each plan found.</summary>
     public long CostMax { get; private set; }
@@ -99,9 +111,11 @@ internal sealed class PlanSearch
     /// Whether a label there is surely dominated that comes from the parent by one more stop, and
     /// has no earlier time and no lower cost than these.
     /// </summary>
-    public bool IsBeaten(int state, long timeMs, int energyWh, long cost, Label parent) =>
-        !_aim.IsExploring
-            && _frontier.Beats(state, timeMs, energyWh, cost, parent.Price, parent.Stops + 1);
+    public bool IsBeaten(
+        int state, long timeMs, int energyWh, long cost, Label parent, StopOption option) =>
+        !_aim.IsExploring && _frontier.Beats(
+            state, timeMs, energyWh, cost, parent.Price, parent.Stops + 1,
+            parent.Unreserved + (option.IsReservable ? 0 : 1));
 
     /// <summary>Adds what a drive leads to; arriving at a via place the car stays there.</summary>
     public void Drive(Label from, Leg leg, int segment)
@@ -148,9 +162,10 @@ internal sealed class PlanSearch
                 return new SearchEnd(label, false, _mostWh);
             }
 
-            if (_labels >= (_aim.IsExploring ? ExploredMax : RoutingLimits.LabelsMax))
+            if (_labels >= (_aim.IsExploring ? ExploredMax : RoutingLimits.LabelsMax)
+                || _journey.Budget.IsSpent)
             {
-                return new SearchEnd(null, true, _mostWh);
+                return new SearchEnd(_best, _best is null, _mostWh);
             }
 
             if (!label.IsDropped)
@@ -171,7 +186,10 @@ internal sealed class PlanSearch
             foreach (StopOption option in label.Stops < _journey.Query.StopsMax
                 ? _journey.Options[stop] ?? [] : [])
             {
-                new StopSearch(this, label, option).Leave();
+                if (option.IsReservable || label.Unreserved < _aim.UnreservedMax)
+                {
+                    new StopSearch(this, label, option).Leave();
+                }
             }
 
             return;
@@ -194,7 +212,9 @@ internal sealed class PlanSearch
         // The bound at a stop counts the charging, which a stay there may already cover.
         long coveredMs = label.ParkedMs == 0 || _journey.IsOrigin(label.State) ? 0 : label.ParkedMs;
         long cost = label.Cost - coveredMs;
-        if ((_journey.Query.PriceMax is { } cap && label.Price > cap.Amount)
+        _journey.Budget.Spend(PlanBudget.DriveSteps);
+        if ((_journey.Query.PriceMax is { } cap && cap.Currency == Counted
+                && label.Price > cap.Amount)
             || !IsWorth(label.State, label.TimeMs - coveredMs, label.EnergyWh, cost)
             || !_frontier.TryAdd(label))
         {
@@ -212,6 +232,7 @@ internal sealed class PlanSearch
         {
             // Nothing that must cost more can be better; equal costs still can, by price.
             CostMax = Math.Min(CostMax, label.Cost);
+            _best = label;
         }
     }
 }

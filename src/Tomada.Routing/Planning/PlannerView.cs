@@ -41,6 +41,9 @@ public sealed record PlannerView(BusyWindows Busy, PriceEstimate Price)
     /// </summary>
     public Func<EvseId, bool> IsLocked { get; init; } = _ => true;
 
+    /// <summary>Whether an EVSE accepts new reservations. By default all of them do.</summary>
+    public Func<EvseId, bool> IsReservable { get; init; } = _ => true;
+
     /// <summary>The price of a stop where plugs of one EVSE differ; default: they do not.</summary>
     public PlugPriceEstimate? PriceAtPlug { get; init; }
 
@@ -49,6 +52,13 @@ public sealed record PlannerView(BusyWindows Busy, PriceEstimate Price)
     /// 0, the default, where none is known: the search for the cheapest plan is then slower.
     /// </summary>
     public Func<EvseId, decimal> PriceFloorPerKwh { get; init; } = _ => 0;
+
+    /// <summary>Returns a view in which only some of the unreservable EVSEs can be used.</summary>
+    internal PlannerView WithUnreserved(Func<EvseId, bool> isAllowed) => this with
+    {
+        Outlook = evse => Outlook(evse) is var outlook and not Routing.Outlook.Unusable
+            && (IsReservable(evse) || isAllowed(evse)) ? outlook : Routing.Outlook.Unusable,
+    };
 
     /// <summary>The price of a stop; null when it cannot be had.</summary>
     internal Money? PriceOf(StopOption at, EvseId evse, long energyWh, TimeWindow charging) =>

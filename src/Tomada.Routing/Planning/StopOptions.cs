@@ -14,6 +14,7 @@ namespace Tomada.Routing;
 /// <param name="Curve">What it gives the car.</param>
 /// <param name="Outlook">What is known of all of them.</param>
 /// <param name="IsLocked">Whether they reject other drivers during a reservation.</param>
+/// <param name="IsReservable">Whether they accept new reservations.</param>
 /// <param name="IsPreferred">Whether the driver likes their owner, or has no favourites.</param>
 /// <param name="PriceFloorPerWh">No session there costs less per Wh, in minor units.</param>
 internal sealed record StopOption(
@@ -24,16 +25,18 @@ internal sealed record StopOption(
     ChargingCurve Curve,
     Outlook Outlook,
     bool IsLocked,
+    bool IsReservable,
     bool IsPreferred,
     double PriceFloorPerWh)
 {
     /// <summary>
     /// The time penalty of a stop here, in ms: for an uncertain status, a CPO that the driver does
-    /// not prefer, or a reservation that is only promised.
+    /// not prefer, or a reservation that is only promised or not possible.
     /// </summary>
     public long AversionMs =>
         (IsPreferred ? 0 : (long)RoutingLimits.PreferenceWorth.TotalMilliseconds)
         + (IsLocked ? 0 : (long)RoutingLimits.PromisedPenalty.TotalMilliseconds)
+        + (IsReservable ? 0 : (long)RoutingLimits.UnreservedPenalty.TotalMilliseconds)
         + (Outlook == Outlook.Good ? 0 : (long)RoutingLimits.DoubtWorth.TotalMilliseconds);
 }
 
@@ -80,6 +83,7 @@ internal sealed class StopOptions(TripQuery query, VehicleModel car, PlannerView
                 curve,
                 alike.Outlook,
                 alike.IsLocked,
+                alike.IsReservable,
                 query.PreferCompanies.IsEmpty || query.PreferCompanies.Contains(site.Id.Company),
                 (double)alike.Evses.Min(view.PriceFloorPerKwh) / 1_000);
         }
@@ -101,11 +105,12 @@ internal sealed class StopOptions(TripQuery query, VehicleModel car, PlannerView
 
             TariffId tariff = plug.Tariff ?? evse.Tariff;
             bool isLocked = view.IsLocked(evse.Id);
+            bool isReservable = view.IsReservable(evse.Id);
             Alike? alike = null;
             foreach (Alike each in kinds)
             {
                 if (each.Tariff == tariff && each.Plug == plug && each.Outlook == outlook
-                    && each.IsLocked == isLocked)
+                    && each.IsLocked == isLocked && each.IsReservable == isReservable)
                 {
                     alike = each;
                     break;
@@ -114,7 +119,7 @@ internal sealed class StopOptions(TripQuery query, VehicleModel car, PlannerView
 
             if (alike is null)
             {
-                alike = new Alike(tariff, plug, outlook, isLocked, []);
+                alike = new Alike(tariff, plug, outlook, isLocked, isReservable, []);
                 kinds.Add(alike);
             }
 
@@ -147,5 +152,6 @@ internal sealed class StopOptions(TripQuery query, VehicleModel car, PlannerView
 
     /// <summary>EVSEs of one site that are alike.</summary>
     private sealed record Alike(
-        TariffId Tariff, PlannerConnector Plug, Outlook Outlook, bool IsLocked, List<EvseId> Evses);
+        TariffId Tariff, PlannerConnector Plug, Outlook Outlook, bool IsLocked, bool IsReservable,
+        List<EvseId> Evses);
 }

@@ -53,6 +53,7 @@ internal sealed class StopSearch(PlanSearch search, Label label, StopOption opti
 
         // Most drives lead nowhere near the end, which one look tells.
         ReadOnlySpan<long> ahead = search.Aim.Ahead.Uncharged(segment);
+        _journey.Budget.Spend(PlanBudget.SiteSteps + (_journey.Legs.From(stop).Length / 2));
         foreach (ref readonly Leg leg in _journey.Legs.From(stop))
         {
             if (search.Aim.IsExploring
@@ -87,6 +88,7 @@ internal sealed class StopSearch(PlanSearch search, Label label, StopOption opti
 
     private void Drive(in Leg leg, int state, int segment)
     {
+        _journey.Budget.Spend(PlanBudget.DriveSteps);
         int leastWh = leg.EnergyWh + _journey.LeastWhAt(state);
         if (leastWh > _journey.ChargeMaxWh)
         {
@@ -118,6 +120,7 @@ internal sealed class StopSearch(PlanSearch search, Label label, StopOption opti
 
     private void Drive(in Leg leg, int state, int segment, Level level)
     {
+        _journey.Budget.Spend(PlanBudget.DriveSteps);
         level.Charging ??= option.Curve.TimeBetween(label.EnergyWh, level.EnergyWh);
         long chargingMs = level.Charging.Value.Ticks / TimeSpan.TicksPerMillisecond;
         if (IsWorth(leg, state, level.EnergyWh, chargingMs)
@@ -145,7 +148,8 @@ internal sealed class StopSearch(PlanSearch search, Label label, StopOption opti
             _readyMs + chargingMs + leg.TimeMs,
             energyWh - leg.EnergyWh,
             _readyCost + chargingMs + leg.TimeMs,
-            label);
+            label,
+            option);
 
     private Label? Charged(Level level)
     {
@@ -167,6 +171,7 @@ internal sealed class StopSearch(PlanSearch search, Label label, StopOption opti
         }
 
         int energyWh = level.EnergyWh - label.EnergyWh;
+        _journey.Budget.Spend(PlanBudget.PriceSteps);
         if (_journey.View.PriceOf(
             option, evse, energyWh, new TimeWindow(slot.ChargeFrom, slot.ChargeUntil))
             is not { } price)
@@ -174,9 +179,11 @@ internal sealed class StopSearch(PlanSearch search, Label label, StopOption opti
             return null;
         }
 
-        bool isTooDear = query.PricePerKwhMax is { } cap
+        bool isTooDear = query.PricePerKwhMax is { } cap && cap.Currency == price.Currency
             && price.Amount * 1000 > cap.Amount * energyWh;
-        if (price.Currency != query.Currency || price.Amount < 0 || isTooDear)
+        bool isCounted = price.Currency == search.Counted;
+        bool mayMix = query.MixCurrencies && search.Aim.Currency is null;
+        if (!(isCounted || mayMix) || price.Amount < 0 || isTooDear)
         {
             return null;
         }
@@ -191,7 +198,7 @@ internal sealed class StopSearch(PlanSearch search, Label label, StopOption opti
             level.EnergyWh,
             label.Cost + (leavesMs - label.TimeMs) + weights.StopMs + option.AversionMs
                 + (long)(price.Amount * weights.MinorMs),
-            label.Price + price.Amount,
+            label.Price + (isCounted ? price.Amount : 0),
             label.Stops + 1,
             label,
             Shortest.Time,

@@ -16,7 +16,7 @@ namespace Tomada.Routing;
 /// <param name="ArrivalWh">Battery energy at the end.</param>
 /// <param name="ArrivalSocPermille">The same as state of charge.</param>
 /// <param name="DrivenWh">What driving takes from the battery.</param>
-/// <param name="Price">The stops' prices together.</param>
+/// <param name="Price">The first of <see cref="Prices"/>, or zero without a stop.</param>
 public sealed record TripPlan(
     ImmutableArray<RoutePath> Legs,
     ImmutableArray<PlanStop> Stops,
@@ -29,6 +29,14 @@ public sealed record TripPlan(
     int DrivenWh,
     Money Price)
 {
+    /// <summary>The total of the stops in each of their currencies.</summary>
+    public ImmutableArray<Money> Prices =>
+    [
+        .. Stops.GroupBy(stop => stop.Price.Currency, stop => stop.Price.Amount)
+            .Select(each => new Money(each.Sum(), each.Key))
+            .OrderBy(each => each.Currency != Price.Currency),
+    ];
+
     /// <summary>Metres along the roads.</summary>
     public long LengthM => Legs.Sum(leg => leg.LengthM);
 
@@ -94,14 +102,18 @@ public sealed record PlanStop(
 
     public CompanyId Owner => Evse.Company;
 
+    /// <summary>False if the car charges here without a reservation.</summary>
+    public bool IsReservable { get; init; } = true;
+
     /// <summary>From when the car is ready to charge until it does.</summary>
     public TimeSpan Waiting => ChargeFrom.Since(Arrival.Plus(RoutingLimits.PlugIn));
 
     /// <summary>
     /// How likely the stop can be had as planned, in permille: 970 where the EVSE works, 700 where
-    /// nobody knows. Rough figures of ours, to compare plans by.
+    /// nobody knows or nothing is reserved. Rough figures of ours, to compare plans by.
     /// </summary>
-    public int ConfidencePermille => Outlook == Outlook.Good ? GoodPermille : UnknownPermille;
+    public int ConfidencePermille =>
+        Outlook == Outlook.Good && IsReservable ? GoodPermille : UnknownPermille;
 
     /// <summary>
     /// Other EVSEs that could serve instead while all other stops stay as they are, the soonest
@@ -118,10 +130,12 @@ public sealed record PlanStop(
 /// <param name="Price">The estimate of its price.</param>
 /// <param name="Later">How much later the car is at the next stop or the end; negative:
 /// earlier.</param>
+/// <param name="IsReservable">False if the car would charge there without a reservation.</param>
 public sealed record OtherStop(
     EvseId Evse,
     LocationId Location,
     TimeWindow Window,
     int EnergyWh,
     Money Price,
-    TimeSpan Later);
+    TimeSpan Later,
+    bool IsReservable = true);

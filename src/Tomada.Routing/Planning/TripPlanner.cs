@@ -6,8 +6,8 @@ namespace Tomada.Routing;
 
 /// <summary>
 /// Plans journeys over a road network and its charging sites. It advises: what it answers binds
-/// nobody until the ledger has decided a trip. Equal inputs give equal answers. One caller at a
-/// time.
+/// nobody until the ledger has decided a trip. Several callers can plan at once if the
+/// <see cref="LegCache"/> has a lock.
 /// </summary>
 public sealed class TripPlanner
 {
@@ -102,7 +102,10 @@ public sealed class TripPlanner
         Plan(query, new PlannerView(busy, price));
 
     /// <summary>Answers with up to five plans, best first, or says why there is none.</summary>
-    public PlanResult Plan(TripQuery query, PlannerView view)
+    /// <param name="query">The journey.</param>
+    /// <param name="view">Calendars, prices and statuses.</param>
+    /// <param name="budget">The request's budget. Default: a whole one.</param>
+    public PlanResult Plan(TripQuery query, PlannerView view, PlanBudget? budget = null)
     {
         if (QueryCheck.Refuse(query, _roads) is { } invalid)
         {
@@ -110,43 +113,13 @@ public sealed class TripPlanner
         }
 
         AccessWays ways = new(_roads, DrivingConditions.Of(query), query.SpeedMaxKmh);
-        Spot[] ends = Spot.EndsOf(_roads, query);
-        if (FindGap(ways, ends) is { } gap)
+        if (FindGap(ways, Spot.EndsOf(_roads, query)) is { } gap)
         {
             return gap;
         }
 
-        Candidates? candidates = _allStops is null ? new(ways, _sites, query, view) : null;
-        PlacedSite[] sites;
-        LegTable legs;
-        BestPlan found;
-        do
-        {
-            sites = candidates?.Widen() ?? _sites;
-            legs = TableOf(ways, ends, sites);
-            found = Search(query);
-        }
-        while (found is { End: null, IsTooLarge: false } && candidates?.CanWiden == true);
-
-        if (found.IsTooLarge)
-        {
-            return new PlanResult.SearchTooLarge(RoutingLimits.LabelsMax);
-        }
-
-        return found.End is null
-            ? NoPlanAdvice.For(found.Journey, Search)
-            : new PlanResult.Found(
-                [.. found.Ranked().Select(end => OtherStops.AddTo(
-                    found.Journey, end, PlanReader.Read(found.Journey, end)))]);
-
-        // Of the searches for advice, only those at another speed need other drives.
-        BestPlan Search(TripQuery asked)
-        {
-            LegTable drives = asked.SpeedMaxKmh == query.SpeedMaxKmh
-                ? legs
-                : TableOf(ways with { SpeedMaxKmh = asked.SpeedMaxKmh }, ends, sites);
-            return new(new Journey(asked, ways.Car, drives, sites, view));
-        }
+        return new PlanAttempts(ways, _sites, WholeMapFor(ways), _legs, budget ?? new())
+            .Run(query, view);
     }
 
     /// <summary>Checks the rest of a trip. Returns null, with the reason, if it cannot.</summary>
@@ -173,22 +146,31 @@ public sealed class TripPlanner
         }
 
         AccessWays ways = new(_roads, DrivingConditions.Of(query.Trip), query.Trip.SpeedMaxKmh);
+        LegTable? wholeMap = WholeMapFor(ways) is { } all ? _legs.ForMap(ways, all) : null;
+
+        // A stop must not move to another EVSE that cannot be reserved.
+        view = view.WithUnreserved(evse => query.Trip.AllowUnreserved && wanted.Contains(evse));
         return new RestCheck(query, ways, view, sites, Routes).Run();
 
         RoutePath[] Routes(Spot from, Spot to) =>
-            TableOf(ways, [from, to], []).NewSearch().Routes(from, to);
+            (wholeMap ?? _legs.Build(ways, [from, to], [])).NewSearch().Routes(from, to);
     }
 
     /// <summary>Does now what the first plan for a car would have to do once.</summary>
-    public void Prepare(VehicleModel car, int speedMaxKmh) =>
-        TableOf(new AccessWays(_roads, DrivingConditions.Of(car), speedMaxKmh), [], []);
+    public void Prepare(VehicleModel car, int speedMaxKmh)
+    {
+        AccessWays ways = new(_roads, DrivingConditions.Of(car), speedMaxKmh);
+        _ = WholeMapFor(ways) is { } all ? _legs.ForMap(ways, all) : _legs.Build(ways, [], []);
+    }
 
     private static IEnumerable<Spot> SpotsOf(PlacedSite[] sites) =>
         sites.Select(site => site.Spot).Distinct();
 
-    private LegTable TableOf(AccessWays ways, Spot[] ends, PlacedSite[] sites) => _allStops is null
-        ? _legs.ForTrip(ways, ends, [.. SpotsOf(sites)])
-        : _legs.ForMap(ways, _allStops);
+    /// <summary>Returns a small map's stops, unless this car's table would take too long.</summary>
+    private Spot[]? WholeMapFor(AccessWays ways) =>
+        _allStops is not null && LegCache.StepsOfMap(ways, _allStops) <= RoutingLimits.MapStepsMax
+            ? _allStops
+            : null;
 
     private PlanResult.NoRoad? FindGap(AccessWays ways, Spot[] ends)
     {

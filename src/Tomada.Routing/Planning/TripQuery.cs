@@ -77,10 +77,19 @@ public sealed record TripQuery
     /// <summary>The plugs to use, of those that fit the car; default all of them.</summary>
     public ImmutableArray<ConnectorStandard> Connectors { get; init; } = [];
 
-    /// <summary>
-    /// The only currency of prices in the plan; EVSEs priced in others are not used.
-    /// </summary>
+    /// <summary>The currency of the price caps, and the first one to plan in.</summary>
     public Currency Currency { get; init; } = Currency.Brl;
+
+    /// <summary>The currencies to plan in if the first one gives no plan; default none.</summary>
+    public ImmutableArray<Currency> OtherCurrencies { get; init; } = [];
+
+    /// <summary>Whether one plan may have stops in any currencies; default no.</summary>
+    public bool MixCurrencies { get; init; }
+
+    /// <summary>
+    /// Whether to use EVSEs that cannot be reserved if there is no plan without them; default no.
+    /// </summary>
+    public bool AllowUnreserved { get; init; }
 
     /// <summary>
     /// Companies that are liked: a stop at another one must be worth ten minutes. Default none.

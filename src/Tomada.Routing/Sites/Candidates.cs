@@ -23,15 +23,30 @@ internal sealed class Candidates
     private readonly bool _countsPrice;
     private readonly double _rangeM;
     private readonly SortedSet<int> _chosen = [];
+    private readonly HashSet<int> _cached;
+    private readonly PlanBudget _budget;
     private int _round;
     private int _estimates;
+    private bool _foundUsable;
 
-    public Candidates(AccessWays ways, PlacedSite[] sites, TripQuery query, PlannerView view)
+    /// <param name="ways">The map and the car.</param>
+    /// <param name="sites">All locations.</param>
+    /// <param name="cached">The stops between which this journey's drives are known.</param>
+    /// <param name="query">The trip.</param>
+    /// <param name="view">Calendars and prices.</param>
+    /// <param name="budget">The request's budget.</param>
+    public Candidates(
+        AccessWays ways, PlacedSite[] sites, IReadOnlySet<Spot> cached, TripQuery query,
+        PlannerView view, PlanBudget budget)
     {
-        _sites = sites;
-        _estimate = new StopEstimate(query, ways.Car, view);
+        (_sites, _budget) = (sites, budget);
+        _cached = cached.Count is 0 or > RoutingLimits.CandidatesKeptMax
+            ? []
+            : [.. Enumerable.Range(0, sites.Length).Where(i => cached.Contains(sites[i].Spot))];
+        _estimate = new StopEstimate(query, ways.Car, view, budget);
         _countsPrice = query.Objective == Objective.Cheapest || query.PriceMax is not null;
-        _rangeM = ways.Car.BatteryWh / ways.Car.EnergyWh(1, 90);
+        _rangeM = Math.Min(
+            ways.Car.BatteryWh / ways.Car.EnergyWh(1, 90), RoutingLimits.CandidateRangeMaxM);
         Spot[] ends = Spot.EndsOf(ways.Roads, query);
         Milestone before = default;
         for (int i = 1; i < ends.Length; i++)
@@ -46,11 +61,14 @@ internal sealed class Candidates
     public bool CanWiden =>
         _round < RoutingLimits.CandidateRoundsMax && _chosen.Count < _sites.Length;
 
+    /// <summary>Whether locations were examined, and the trip can use none of them.</summary>
+    public bool AreUnusable => _estimates > 0 && !_foundUsable;
+
     /// <summary>Adds the next best locations, from a wider area. Returns all so far.</summary>
     public PlacedSite[] Widen()
     {
         double totalM = _corridors.Sum(each => each.LengthM);
-        foreach (Corridor corridor in _corridors)
+        foreach (Corridor corridor in _corridors.TakeWhile(_ => _round == 0 || !_budget.IsSpent))
         {
             double share = corridor.LengthM / totalM;
             int along = (int)Math.Ceiling(RoutingLimits.CandidatesAlongMax * share);
@@ -68,6 +86,7 @@ internal sealed class Candidates
             ChooseAround(corridor, near, around);
         }
 
+        _chosen.UnionWith(_cached);
         _round++;
         return [.. _chosen.Select(site => _sites[site])];
     }
@@ -91,6 +110,7 @@ internal sealed class Candidates
             }
         }
 
+        _budget.Spend((3L * _sites.Length) + ((long)PlanBudget.SiteSteps * near.Count));
         return near;
     }
 
@@ -114,13 +134,19 @@ internal sealed class Candidates
     private void ChooseAlong(Corridor corridor, List<Nearby> near, int count)
     {
         int sections = Math.Max(1, count / PerSection);
-        foreach (IEnumerable<Nearby> section in
+        Nearby[] cached = [.. near.Where(each => _cached.Contains(each.Site))];
+        foreach (IGrouping<int, Nearby> section in
             near.GroupBy(each => each.Milestone * sections / corridor.Milestones.Count))
         {
-            Choose(corridor, section, PerSection - 1, DetourMsPerM, _countsPrice);
+            // A cached location a little before or after the section serves as well.
+            double middleM = (section.Key + 0.5) * corridor.LengthM / sections;
+            double reachM = (corridor.LengthM / sections / 2) + (_rangeM / 16);
+            Nearby[] rivals = [.. cached.Where(
+                each => Math.Abs((each.Milestone * Corridor.StepM) - middleM) <= reachM)];
+            Choose(corridor, section, PerSection - 1, DetourMsPerM, _countsPrice, rivals);
 
             // One at the road itself, since a straight line can hide a river or a mountain.
-            Choose(corridor, section, 1, 4 * DetourMsPerM);
+            Choose(corridor, section, 1, 4 * DetourMsPerM, rivals: rivals);
         }
     }
 
@@ -135,7 +161,12 @@ internal sealed class Candidates
 
         foreach (IEnumerable<Nearby> cell in near.GroupBy(CellOf))
         {
-            Choose(corridor, cell, 1, DetourMsPerM / 30, _countsPrice);
+            // A cached location stands for its cell, even at a time when it is taken.
+            if (!cell.Any(each => _cached.Contains(each.Site)
+                && StopEstimate.IsUsable(CostMs(corridor, each, countsPrice: false))))
+            {
+                Choose(corridor, cell, 1, DetourMsPerM / 30, _countsPrice);
+            }
         }
 
         (int, int, int) CellOf(Nearby each)
@@ -148,15 +179,27 @@ internal sealed class Candidates
     /// <summary>Chooses the best of a group, and reads only the calendars that matter.</summary>
     private void Choose(
         Corridor corridor, IEnumerable<Nearby> group, int count, double msPerM,
-        bool countsPrice = false)
+        bool countsPrice = false, IEnumerable<Nearby>? rivals = null)
     {
         PriorityQueue<Nearby, double> open =
             new(group.Select(each => (each, each.LeastMs + (each.OffM * msPerM))));
         SortedSet<(double CostMs, int Site)> best = [];
         int toCompare = count * ComparedPerChoice;
+
+        // One new location needs a new table of drives, so it must be clearly better.
+        double worthMs = double.MaxValue;
+        foreach (Nearby rival in (rivals ?? group).Where(each => _cached.Contains(each.Site))
+            .OrderBy(each => each.LeastMs + (each.OffM * msPerM))
+            .TakeWhile(each => each.LeastMs + (each.OffM * msPerM) < worthMs))
+        {
+            worthMs = Math.Min(
+                worthMs, CostMs(corridor, rival, countsPrice) + (rival.OffM * msPerM));
+        }
+
+        worthMs -= RoutingLimits.NewCandidateSavingMin.TotalMilliseconds;
         while (toCompare > 0 && open.TryDequeue(out Nearby next, out double leastMs))
         {
-            if (best.Count == count && best.Max.CostMs <= leastMs)
+            if (worthMs <= leastMs || (best.Count == count && best.Max.CostMs <= leastMs))
             {
                 break;
             }
@@ -167,7 +210,7 @@ internal sealed class Candidates
             }
 
             double costMs = CostMs(corridor, next, countsPrice);
-            bool isHurried = _estimates > RoutingLimits.CandidateEstimatesMax;
+            bool isHurried = _estimates > RoutingLimits.CandidateEstimatesMax || _budget.IsSpent;
             toCompare -= isHurried || StopEstimate.IsFree(costMs) ? 1 : 0;
             best.Add((costMs + (next.OffM * msPerM), next.Site));
             if (best.Count > count)
@@ -176,14 +219,16 @@ internal sealed class Candidates
             }
         }
 
-        _chosen.UnionWith(best.Select(each => each.Site));
+        _chosen.UnionWith(best.Where(each => each.CostMs < worthMs).Select(each => each.Site));
     }
 
     private double CostMs(Corridor corridor, Nearby at, bool countsPrice)
     {
         _estimates++;
-        return _estimate.CostMs(
+        double costMs = _estimate.CostMs(
             _sites[at.Site], corridor.Milestones[at.Milestone], countsPrice, 1 << _round);
+        _foundUsable |= StopEstimate.IsUsable(costMs);
+        return costMs;
     }
 
     private readonly record struct Nearby(int Site, int Milestone, double OffM, double LeastMs);

@@ -9,7 +9,8 @@ internal readonly record struct Milestone(GlobePoint At, long TimeMs, double Ene
 /// <summary>The fastest route between two consecutive ends of a trip, without charging.</summary>
 internal sealed class Corridor
 {
-    private const double StepM = 2_000;
+    public const double StepM = 2_000;
+
     private const int CoarseSteps = 32;
 
     private double _sinceM;

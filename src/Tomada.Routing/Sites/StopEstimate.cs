@@ -7,7 +7,8 @@ namespace Tomada.Routing;
 /// Estimates the time that a typical stop at a location would cost one trip. It only ranks
 /// candidates: the plan itself uses exact drives, calendars and prices.
 /// </summary>
-internal sealed class StopEstimate(TripQuery query, VehicleModel car, PlannerView view)
+internal sealed class StopEstimate(
+    TripQuery query, VehicleModel car, PlannerView view, PlanBudget budget)
 {
     /// <summary>The cost of a location that the trip cannot use as it was requested.</summary>
     private const double UnusableMs = 1e15;
@@ -56,18 +57,22 @@ internal sealed class StopEstimate(TripQuery query, VehicleModel car, PlannerVie
         Timestamp early = new(query.Departure.UnixMs + near.TimeMs + (long)stopsMs);
         Timestamp late = new(early.UnixMs + (long)(stopsMs / 2));
         double least = UnusableMs;
+        budget.Spend(PlanBudget.SiteSteps * site.Site.Evses.Length);
         foreach (StopOption option in _options.At(site.Site))
         {
             TimeSpan charging = option.Curve.TimeBetween(_fromWh, _toWh);
             TimeSpan stay = charging < s_stayMax ? charging : s_stayMax;
+            budget.Spend(PlanBudget.PriceSteps);
             Money? price = view.PriceOf(
                 option, option.Evses[0], _toWh - _fromWh, new(early, early.Plus(stay)));
-            if (price is not { } money || money.Currency != query.Currency)
+            if (price is not { } money
+                || !(query.MixCurrencies || money.Currency == query.Currency))
             {
                 continue;
             }
 
-            if (money.Amount * 1000m > (decimal?)query.PricePerKwhMax?.Amount * (_toWh - _fromWh))
+            if (query.PricePerKwhMax is { } cap && cap.Currency == money.Currency
+                && money.Amount * 1000m > (decimal)cap.Amount * (_toWh - _fromWh))
             {
                 continue;
             }

@@ -51,12 +51,10 @@ public sealed class RoutePlanningTests : IDisposable
     public void Dispose() => _ledger.Dispose();
 
     [Fact]
-    public void The_same_question_is_answered_again_only_while_nothing_changed()
+    public void A_plan_follows_the_present_prices_and_offers()
     {
         TripQuery query = Query;
         TripPlan first = Plan(query)!;
-        Assert.Same(first, Plan(query));
-        Assert.Equal(1, _planning.AnswersAgain);
 
         Price(3_000_000);
         TripPlan dearer = Plan(query)!;
@@ -66,7 +64,6 @@ public sealed class RoutePlanningTests : IDisposable
         Assert.Null(Plan(query));
         Offer(Availability.Available);
         Assert.NotNull(Plan(query));
-        Assert.Equal(1, _planning.AnswersAgain);
     }
 
     [Fact]
@@ -87,13 +84,12 @@ public sealed class RoutePlanningTests : IDisposable
     }
 
     [Fact]
-    public void An_answer_is_not_given_again_after_an_offer_has_ended()
+    public void An_EVSE_is_not_used_after_its_offer_has_ended()
     {
         TripQuery query = Query with { Departure = _ledger.Now().Plus(TimeSpan.FromDays(11)) };
         Assert.NotNull(Plan(query));
         _wall.Advance(TimeSpan.FromDays(10.5));
         Assert.Null(Plan(query));
-        Assert.Equal(0, _planning.AnswersAgain);
     }
 
     [Fact]
@@ -101,7 +97,6 @@ public sealed class RoutePlanningTests : IDisposable
     {
         TripQuery query = Query;
         PlanStop free = Plan(query)!.Stops.Single();
-        Plan(query with { StartSocPermille = 310 });
         Submit(new ProposeTrip(
             Digest.Of([7]),
             PriorityClass.Normal,
@@ -121,8 +116,6 @@ public sealed class RoutePlanningTests : IDisposable
             ]));
         PlanStop later = Plan(query)!.Stops.Single();
         Assert.False(later.Window.Overlaps(free.Window));
-        Assert.Equal(1, _planning.AnswersKept); // The other result held an old ledger state.
-        Assert.Equal(0, _planning.AnswersAgain);
     }
 
     [Fact]
@@ -135,7 +128,6 @@ public sealed class RoutePlanningTests : IDisposable
             .Best.Stops.Single();
         Assert.False(later.Window.Overlaps(free));
         Assert.Equal(free, Plan(query)!.Stops.Single().Window);
-        Assert.Equal(0, _planning.AnswersAgain);
     }
 
     [Fact]
@@ -413,20 +405,6 @@ public sealed class RoutePlanningTests : IDisposable
     }
 
     [Fact]
-    public void A_plan_is_not_reused_after_an_offer_has_ended()
-    {
-        PlanWorld now = World();
-        Timestamp end = _ledger.State.Evses[s_evse].AvailableUntil;
-
-        Assert.True(At(end.UnixMs - 1).IsSameFor(now));
-        Assert.False(At(end.UnixMs).IsSameFor(now));
-        Assert.True(At(end.UnixMs).IsSameFor(At(end.UnixMs + 1)));
-        Assert.False(now.IsSameFor(At(end.UnixMs)));
-
-        PlanWorld At(long ms) => now with { Now = new(ms) };
-    }
-
-    [Fact]
     public void A_location_with_more_EVSEs_than_the_planner_uses_is_reported()
     {
         PutEvse first = _ledger.State.Evses[s_evse].Published;
@@ -441,6 +419,25 @@ public sealed class RoutePlanningTests : IDisposable
         Submit(first with { Evse = EvseId.Parse("br-aaa/more-0") });
         Assert.NotNull(Plan(Query));
         Assert.Equal("br-aaa/site", Assert.Single(_planning.CheckHealth()).Subject);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_plan_whose_client_has_left_frees_its_place_without_a_reply(bool isCanceled)
+    {
+        PlanHandler plans = new(
+            _ledger.Desk, () => World().Shown, new(ShortJourney.Roads()), null,
+            Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance);
+        using JsonDocument car =
+            JsonDocument.Parse(VehicleModel.Codec.EncodeJson(ShortJourney.Vehicle));
+        int replies = 0;
+        Assert.Null(plans.TryBegin(
+            new MessageId(Guid.CreateVersion7()), new("here", "there", 300, car.RootElement), [],
+            _ => Task.FromResult(++replies), new CancellationToken(isCanceled),
+            hasLeft: () => !isCanceled));
+        await Eventually.UntilAsync(() => plans.IsIdle);
+        Assert.Equal(0, replies);
     }
 
     private Reply Ask(string from, string to, int socPermille, PlanWorld? world = null)

@@ -112,7 +112,6 @@ public sealed class LiveAvailabilityTests : IDisposable
         Assert.Equal(Routing.Outlook.Good, world.View().Outlook(s_one));
         PlanWorld without = world with { Away = [s_one.Company] };
         Assert.Equal(Routing.Outlook.Unusable, without.View().Outlook(s_one));
-        Assert.False(without.IsSameFor(world));
 
         Say(s_one, EvseCondition.Working);
         _away = [s_one.Company];

@@ -36,7 +36,6 @@ public sealed class PlanWorldTests
         Assert.True(after.State.Evses[evse].IsOffered(after.Now));
         Assert.Equal(Outlook.Unusable, after.View().Outlook(evse));
         Assert.Equal(Outlook.Good, after.View().Outlook(LedgerWorld.Evse(LedgerWorld.B)));
-        Assert.False(after.IsSameFor(before with { Now = after.Now }));
     }
 
     [Fact]

@@ -119,6 +119,9 @@ public abstract class DeviceBroker(Func<NodeBody> describeNode, TimeProvider wal
     /// <summary>Runs the broker's health checks.</summary>
     internal virtual IEnumerable<HealthFinding> CheckHealth() => [];
 
+    /// <summary>Returns whether a device is known to have no connection. Thread-safe.</summary>
+    internal virtual bool IsOffline(DeviceAddress device) => false;
+
     protected abstract bool TrySend(DeviceAddress to, Outgoing message);
 
     /// <summary>Remembers where a request wants its answer.</summary>

@@ -136,6 +136,8 @@ public sealed class EmbeddedBroker : DeviceBroker
 
     internal override IEnumerable<HealthFinding> CheckHealth() => _rejected.Check();
 
+    internal override bool IsOffline(DeviceAddress device) => !_byDevice.ContainsKey(device.User);
+
     protected override bool TrySend(DeviceAddress to, Outgoing message)
     {
         // The secret that a token gets must not reach the device that it replaces.

@@ -15,6 +15,8 @@ public static class PlanBodies
 
     private const int EdgesShownMin = 10;
 
+    private const string Unreserved = "NONE";
+
     /// <summary>
     /// Returns a reply that fits into one message. It merges road sections if there are too many,
     /// and then leaves out alternatives.
@@ -74,7 +76,8 @@ public static class PlanBodies
         plan.Vias.IsEmpty
             ? null
             : [.. plan.Vias.Select(via => new PassedBody(
-                via.Place.Value, via.Arrival, via.Departure, via.SocPermille))]);
+                via.Place.Value, via.Arrival, via.Departure, via.SocPermille))],
+        plan.Prices is { Length: > 1 } prices ? prices : null);
 
     private static PlanBody WithPaths(PlanBody body, TripPlan plan, RoadGraph? roads)
     {
@@ -136,8 +139,8 @@ public static class PlanBodies
             other.EnergyWh,
             other.Price,
             (long)other.Later.TotalMilliseconds,
-            KeepsOf(other.Evse, isLocked)))],
-        Keeps: KeepsOf(stop.Evse, isLocked));
+            other.IsReservable ? KeepsOf(other.Evse, isLocked) : Unreserved))],
+        Keeps: stop.IsReservable ? KeepsOf(stop.Evse, isLocked) : Unreserved);
 
     private static string? KeepsOf(EvseId evse, Func<EvseId, bool>? isLocked) =>
         isLocked?.Invoke(evse) == false ? "PROMISED" : null;

@@ -5,6 +5,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Common;
 using Tomada.Primitives;
+using Tomada.Routing;
 
 namespace Tomada.Node.Handlers.Plans;
 
@@ -29,6 +30,9 @@ internal sealed partial class PlanHandler(
 
     private int _running;
 
+    /// <summary>What the company pays for its drivers' ad hoc sessions.</summary>
+    public SessionsConfig? AdHocLimits { get; init; }
+
     /// <summary>Whether no plan is in progress. Thread-safe.</summary>
     public bool IsIdle => Volatile.Read(ref _running) == 0;
 
@@ -50,9 +54,10 @@ internal sealed partial class PlanHandler(
     /// <param name="request">The journey.</param>
     /// <param name="missed">Windows that are not to be planned with.</param>
     /// <param name="answer">Takes the reply, on another thread.</param>
-    /// <param name="ct">Stops it before it begins.</param>
+    /// <param name="ct">Ends it without a reply.</param>
     /// <param name="begun">Told before it begins.</param>
     /// <param name="retail">The driver's retail plan; default: list prices.</param>
+    /// <param name="hasLeft">Whether the client has left, which ends it without a reply.</param>
     public Reply? TryBegin(
         MessageId re,
         PlanRequest request,
@@ -60,16 +65,17 @@ internal sealed partial class PlanHandler(
         Func<Reply, Task> answer,
         CancellationToken ct,
         Action? begun = null,
-        RetailPlan? retail = null) => TryRun(
+        RetailPlan? retail = null,
+        Func<bool>? hasLeft = null) => TryRun(
         re,
         request,
         retail,
         (planning, world) => PlanAroundAsync(
             planning, re, request,
-            world with { Removed = [.. missed.Select(each => (each.Evse, each.Window))] }, ct),
+            world with { Removed = [.. missed.Select(each => (each.Evse, each.Window))] },
+            new PlanBudget(() => ThrowIfEnded(hasLeft, ct)), ct),
         answer,
-        begun,
-        ct);
+        begun);
 
     /// <summary>Begins to check the rest of a trip. Returns the rejection, or null.</summary>
     public Reply? TryCheck(
@@ -77,8 +83,21 @@ internal sealed partial class PlanHandler(
         CancellationToken ct) =>
         TryRun(
             re, request.Plan, retail,
-            (planning, world) => Task.FromResult(planning.Check(re, request, world)), answer,
-            null, ct);
+            (planning, world) => RunApart(() => planning.Check(re, request, world), ct), answer,
+            null);
+
+    private static void ThrowIfEnded(Func<bool>? hasLeft, CancellationToken ct)
+    {
+        ct.ThrowIfCancellationRequested();
+        if (hasLeft?.Invoke() == true)
+        {
+            throw new OperationCanceledException("The client has disconnected.");
+        }
+    }
+
+    /// <summary>A search can take seconds, so it must not hold a thread of the pool.</summary>
+    private static Task<Reply> RunApart(Func<Reply> search, CancellationToken ct) =>
+        Task.Factory.StartNew(search, ct, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
     private Reply? TryRun(
         MessageId re,
@@ -86,8 +105,7 @@ internal sealed partial class PlanHandler(
         RetailPlan? retail,
         Func<RoutePlanning, PlanWorld, Task<Reply>> work,
         Func<Reply, Task> answer,
-        Action? begun,
-        CancellationToken ct)
+        Action? begun)
     {
         if (_planning is not { } planning)
         {
@@ -134,7 +152,7 @@ internal sealed partial class PlanHandler(
                     Interlocked.Decrement(ref _running);
                 }
             },
-            ct);
+            CancellationToken.None);
         return null;
     }
 
@@ -147,6 +165,7 @@ internal sealed partial class PlanHandler(
         MessageId re,
         PlanRequest request,
         PlanWorld world,
+        PlanBudget budget,
         CancellationToken ct)
     {
         ImmutableSortedSet<CompanyId> away =
@@ -154,10 +173,15 @@ internal sealed partial class PlanHandler(
             .. (owners?.Silent() ?? []).Where(
                 each => request.PreferCompanies?.Contains(each.Value) != true),
         ];
-        Reply reply = await PlanAsync(planning, re, request, world with { Away = away }, ct)
-            .ConfigureAwait(false);
-        return reply.Code == ReplyCode.NotFound && !away.IsEmpty
-            ? await PlanAsync(planning, re, request, world, ct).ConfigureAwait(false)
+        Reply reply;
+        using (budget.KeepBack(away.IsEmpty ? 0 : RoutingLimits.RetrySharePermille))
+        {
+            reply = await PlanAsync(planning, re, request, world with { Away = away }, budget, ct)
+                .ConfigureAwait(false);
+        }
+
+        return reply.Code is ReplyCode.NotFound or ReplyCode.Unavailable && !away.IsEmpty
+            ? await PlanAsync(planning, re, request, world, budget, ct).ConfigureAwait(false)
             : reply;
     }
 
@@ -170,9 +194,16 @@ internal sealed partial class PlanHandler(
         MessageId re,
         PlanRequest request,
         PlanWorld world,
+        PlanBudget budget,
         CancellationToken ct)
     {
-        Reply first = planning.Plan(re, request, world);
+        Reply first;
+        using (budget.KeepBack(owners is null ? 0 : RoutingLimits.RetrySharePermille))
+        {
+            first = await RunApart(() => planning.Plan(re, request, world, budget), ct)
+                .ConfigureAwait(false);
+        }
+
         if (owners is null || !first.TryRead(out PlanReply? found, out _))
         {
             return first;
@@ -191,7 +222,9 @@ internal sealed partial class PlanHandler(
         // In a whole country, something else has always changed.
         return stops.All(evse => after.IsSameAt(evse, world))
             ? first
-            : planning.Plan(re, request, after with { Now = ledger.Now() });
+            : await RunApart(
+                () => planning.Plan(re, request, after with { Now = ledger.Now() }, budget), ct)
+                .ConfigureAwait(false);
     }
 
     /// <summary>What is planned with at this moment.</summary>
@@ -202,6 +235,7 @@ internal sealed partial class PlanHandler(
         shown())
     {
         Told = owners?.View(),
+        AdHocLimits = AdHocLimits,
     };
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Failed to plan a trip from {From} to {To}")]

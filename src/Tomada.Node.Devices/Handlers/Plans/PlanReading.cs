@@ -43,9 +43,18 @@ public static class PlanReading
         }
     }
 
-    /// <summary>
-    /// That of the driver's limits, or the most common one: prices in others are not compared.
-    /// </summary>
+    private static Timestamp DepartureOf(PlanRequest request, Timestamp now)
+    {
+        Timestamp latest = now.Plus(TripPlanLimits.DepartureAheadMax);
+        if (request.Departure > latest)
+        {
+            throw new FormatException($"departure: {request.Departure}; expected at most {latest}");
+        }
+
+        return request.Departure is { } at && at > now ? at : now;
+    }
+
+    /// <summary>Returns the currency of the driver's price caps, or the most common one.</summary>
     private static Currency CurrencyOf(PlanRequest request, IReadOnlyList<Currency> currencies)
     {
         Currency usual = currencies.Count > 0 ? currencies[0] : Currency.Brl;
@@ -70,7 +79,7 @@ public static class PlanReading
             To = Place("to", request.To),
             Vias = [.. (request.Via ?? []).Select(via => new ViaPlace(
                 Place("via", via.Place), TimeSpan.FromMilliseconds(via.StayMs ?? 0, 0)))],
-            Departure = request.Departure is { } at && at > now ? at : now,
+            Departure = DepartureOf(request, now),
             Vehicle = request.BatteryWh is { } wh ? vehicle.WithBattery(wh) : vehicle,
             SpeedMaxKmh = request.SpeedMaxKmh ?? RoutingLimits.DefaultTopSpeedKmh,
             PayloadKg = request.PayloadKg ?? 0,
@@ -82,6 +91,9 @@ public static class PlanReading
             Objective = ObjectiveOf(request.Objective),
             Connectors = [.. (request.Connectors ?? []).Select(Connector)],
             Currency = CurrencyOf(request, currencies),
+            OtherCurrencies = [.. currencies],
+            MixCurrencies = request.MixCurrencies == true,
+            AllowUnreserved = request.AllowUnreserved == true,
             PreferCompanies = Companies("preferCompanies", request.PreferCompanies),
             AvoidCompanies = Companies("avoidCompanies", request.AvoidCompanies),
             PlansMax = request.PlansMax ?? 3,

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -23,9 +22,6 @@ public sealed record PlanWorld(
     CompanyId Self,
     ImmutableSortedDictionary<EvseId, EvseStatus> Shown)
 {
-    // For each version of the table of EVSEs, a time in which none of its offers ends.
-    private static readonly ConditionalWeakTable<object, Calm> s_calm = [];
-
     /// <summary>Windows that are not to be planned with, beside the calendar.</summary>
     public ImmutableArray<(EvseId Evse, TimeWindow Window)> Removed { get; init; } = [];
 
@@ -41,18 +37,27 @@ public sealed record PlanWorld(
     /// <summary>The driver's retail plan; null for list prices.</summary>
     public RetailPlan? Retail { get; init; }
 
+    /// <summary>What the driver's eMSP pays ad hoc; null if no eMSP is known.</summary>
+    public SessionsConfig? AdHocLimits { get; init; }
+
     /// <summary>The planner's view of it.</summary>
     public PlannerView View()
     {
         // A plan asks for the same site hundreds of times.
         Dictionary<LocationId, ImmutableArray<TimeWindow>> closed = [];
+        Dictionary<EvseId, List<TimeWindow>> busy = [];
         Estimates prices = new(State, Retail);
-        return new PlannerView(evse => Busy(evse, closed), Price)
+        return new PlannerView(
+            evse => busy.GetValueOrDefault(evse) ?? (busy[evse] = Busy(evse, closed)), Price)
         {
             Outlook = OutlookOf,
             IsLocked = IsLocked,
-            PriceAtPlug = (evse, plug, energyWh, charging) => prices.At(
-                evse, charging, energyWh, PlannedPlug.Of(State, evse, plug).Tariff),
+            IsReservable = IsReservable,
+            PriceAtPlug = (evse, plug, energyWh, charging) =>
+                PlannedPlug.Of(State, evse, plug).Tariff is var tariff
+                && (IsReservable(evse) || IsPaidAdHoc(evse, tariff))
+                    ? prices.At(evse, charging, energyWh, tariff)
+                    : null,
             PriceFloorPerKwh = evse => PriceFloorPerKwh(evse, prices),
         };
     }
@@ -74,29 +79,6 @@ public sealed record PlanWorld(
             .Select(each => each.Key),
     ];
 
-    /// <summary>
-    /// Whether a plan of the other moment would still be made now: nothing that it depends on has
-    /// changed, and no offer began or ended between.
-    /// </summary>
-    public bool IsSameFor(PlanWorld other) =>
-        State.Edition == other.State.Edition
-        && ReferenceEquals(State.Calendar, other.State.Calendar)
-        && ReferenceEquals(State.Members, other.State.Members)
-        && ReferenceEquals(State.Evses, other.State.Evses)
-        && ReferenceEquals(State.Locations, other.State.Locations)
-        && ReferenceEquals(State.TariffHashes, other.State.TariffHashes)
-        && ReferenceEquals(State.Tariffs, other.State.Tariffs)
-        && ReferenceEquals(State.OcpiTariffs, other.State.OcpiTariffs)
-        && Retail?.Hash() == other.Retail?.Hash()
-        && Removed.SequenceEqual(other.Removed)
-        && (Shown == other.Shown || Shown.SequenceEqual(other.Shown))
-        && (Told is { } told && other.Told is { } before
-            ? told.IsSameAs(before)
-            : Told is null && other.Told is null)
-        && Silent.SetEquals(other.Silent)
-        && Away.SetEquals(other.Away)
-        && (Now == other.Now || (!Shown.Values.Any(IsOccupied) && HasSameOffersAt(other.Now)));
-
     /// <summary>Returns whether an EVSE's prices, status and free times are unchanged.</summary>
     public bool IsSameAt(EvseId evse, PlanWorld before) =>
         ReferenceEquals(State.Evses.GetValueOrDefault(evse), before.State.Evses[evse])
@@ -104,25 +86,24 @@ public sealed record PlanWorld(
         && OutlookOf(evse) == before.OutlookOf(evse)
         && Busy(evse, []).SequenceEqual(before.Busy(evse, []));
 
-    private bool HasSameOffersAt(Timestamp other)
-    {
-        long from = Math.Min(Now.UnixMs, other.UnixMs);
-        if (!s_calm.TryGetValue(State.Evses, out Calm? calm)
-            || from < calm.FromMs || from >= calm.UntilMs)
-        {
-            Timestamp at = new(from);
-            calm = new Calm(
-                from,
-                State.Evses.Values.Where(evse => evse.IsOffered(at))
-                    .Select(evse => evse.AvailableUntil.UnixMs).Append(long.MaxValue).Min());
-            s_calm.AddOrUpdate(State.Evses, calm);
-        }
-
-        return Math.Max(Now.UnixMs, other.UnixMs) < calm.UntilMs;
-    }
-
     private static bool IsOccupied(EvseStatus status) =>
         status is EvseStatus.Charging or EvseStatus.Blocked;
+
+    private bool IsReservable(EvseId evse) => State.Evses[evse].IsOffered(Now);
+
+    /// <summary>Returns whether the driver's eMSP would sign a voucher for a connector.</summary>
+    private bool IsPaidAdHoc(EvseId evse, TariffId? connector)
+    {
+        if (AdHocLimits is null)
+        {
+            return true;
+        }
+
+        TariffContent tariff = TariffContent.Find(
+            State, State.TariffHashes[connector ?? State.Evses[evse].Published.Tariff])!;
+        return AdHocLimits.LimitsIn(tariff.Currency).Check(tariff) is null
+            && SpendingLimits.CheckCredit(State, Self, evse.Company, tariff.Currency) is null;
+    }
 
     private List<TimeWindow> Busy(
         EvseId evse, Dictionary<LocationId, ImmutableArray<TimeWindow>> closed)
@@ -137,7 +118,12 @@ public sealed record PlanWorld(
         List<TimeWindow> busy = [.. shut];
         if (State.Calendar.TryGetValue(evse, out ImmutableArray<Booking> booked))
         {
-            busy.AddRange(booked.Select(booking => booking.Window));
+            // A car without a reservation must make way when the next one's lead time begins.
+            long leadMs = IsReservable(evse) ? 0 : State.Rules.LeadMs;
+            busy.AddRange(booked.Select(booking => booking.Window with
+            {
+                From = AdHocPolicy.LeaveBy(booking.Window, leadMs, own: null),
+            }));
         }
 
         if (evse.Company != Self && Told is { } told)
@@ -165,7 +151,8 @@ public sealed record PlanWorld(
 
     private Outlook OutlookOf(EvseId evse)
     {
-        if (!State.IsOffered(State.Evses[evse], Now) || Away.Contains(evse.Company))
+        if (!State.IsInService(evse, Now) || !State.Members.ContainsKey(evse.Company)
+            || Away.Contains(evse.Company))
         {
             return Outlook.Unusable;
         }
@@ -213,6 +200,4 @@ public sealed record PlanWorld(
         decimal minorPerUnit = tariff.Currency.Exponent switch { 0 => 1, 2 => 100, _ => 1_000 };
         return tariff.Elements.Length == 1 ? micros * minorPerUnit / 1_000_000 : 0;
     }
-
-    private sealed record Calm(long FromMs, long UntilMs);
 }

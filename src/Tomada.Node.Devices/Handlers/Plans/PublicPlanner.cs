@@ -4,12 +4,13 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Common;
 using Tomada.Primitives;
+using Tomada.Routing;
 
 namespace Tomada.Node.Handlers.Plans;
 
 /// <summary>
 /// Plans for the public API from the ledger and the CPOs' forecasts alone, so that members and
-/// followers return the same plans. It never makes the company's own drivers wait for its lock.
+/// followers return the same plans. It has its own cache, apart from that of the drivers.
 /// Anyone can describe a new car, which needs a new table of drives. So it uses one core.
 /// </summary>
 internal sealed class PublicPlanner(
@@ -20,10 +21,10 @@ internal sealed class PublicPlanner(
 
     public IEnumerable<HealthFinding> CheckHealth() => _planning.Built?.CheckHealth() ?? [];
 
-    public Reply Plan(PlanRequest request) =>
-        roads.RejectIfDamaged(default) ?? PlanOnRoads(request);
+    public Reply Plan(PlanRequest request, CancellationToken ct) =>
+        roads.RejectIfDamaged(default) ?? PlanOnRoads(request, ct);
 
-    private Reply PlanOnRoads(PlanRequest request) => _planning.Value.Plan(
+    private Reply PlanOnRoads(PlanRequest request, CancellationToken ct) => _planning.Value.Plan(
         new MessageId(Guid.CreateVersion7()),
         request,
         new PlanWorld(
@@ -31,5 +32,6 @@ internal sealed class PublicPlanner(
             ImmutableSortedDictionary<EvseId, EvseStatus>.Empty)
         {
             Told = outlooks.View,
-        });
+        },
+        new PlanBudget(ct.ThrowIfCancellationRequested));
 }

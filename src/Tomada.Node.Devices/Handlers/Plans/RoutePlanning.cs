@@ -1,18 +1,25 @@
+using System.Diagnostics.Metrics;
 using Tomada.DeviceApi;
 using Tomada.Node.Common;
+using Tomada.Node.Devices.Broker;
 using Tomada.Node.Evses;
 using Tomada.Routing;
 
 namespace Tomada.Node.Handlers.Plans;
 
 /// <summary>
-/// Plans over what the ledger offers at this moment and what this company's EVSEs show. Answers are
-/// kept while nothing changes. Several may ask at once; they are served one after the other.
+/// Plans over what the ledger offers at this moment and what this company's EVSEs show. Several
+/// requests can run at once.
 /// </summary>
 public sealed class RoutePlanning
 {
-    private readonly Lock _planning = new();
-    private readonly AnswerCache _answers = new();
+    private static readonly Meter s_meter = new(BrokerMetrics.MeterName);
+
+    private static readonly Counter<long> s_lookups = s_meter.CreateCounter<long>(
+        "tomada.route.lookups",
+        description: "Tables of drives that the planner needed, by whether they were cached.");
+
+    private readonly Lock _caching = new();
     private readonly RoadGraph _roads;
     private readonly SiteCatalog _sites;
 
@@ -21,14 +28,20 @@ public sealed class RoutePlanning
     public RoutePlanning(LocationRoads roads, RunParts? runParts = null)
     {
         _roads = roads.Graph;
-        _sites = new SiteCatalog(new LegCache(_roads, runParts), roads);
+        LegCache legs = new(_roads, runParts)
+        {
+            RunAlone = run =>
+            {
+                lock (_caching)
+                {
+                    run();
+                }
+            },
+            OnLookup = isHit => s_lookups.Add(
+                1, new KeyValuePair<string, object?>("result", isHit ? "hit" : "miss")),
+        };
+        _sites = new SiteCatalog(legs, roads);
     }
-
-    /// <summary>How many answers were given without planning.</summary>
-    public int AnswersAgain => _answers.Hits;
-
-    /// <summary>How many results are cached.</summary>
-    internal int AnswersKept => _answers.Count;
 
     /// <summary>How many tables of drives were made.</summary>
     public int LegTablesMade => _sites.LegTablesMade;
@@ -39,7 +52,8 @@ public sealed class RoutePlanning
     /// <summary>
     /// Answers a plan request; a refusal names the field or says what would help.
     /// </summary>
-    public Reply Plan(MessageId re, PlanRequest request, PlanWorld world)
+    public Reply Plan(
+        MessageId re, PlanRequest request, PlanWorld world, PlanBudget? budget = null)
     {
         PlanPositions positions = new(_roads);
         request = positions.Resolve(request);
@@ -60,7 +74,7 @@ public sealed class RoutePlanning
             return Reply.Refused(re, ReplyCode.Invalid, why);
         }
 
-        PlanResult result = Plan(positions.AddWays(query), world);
+        PlanResult result = Plan(positions.AddWays(query), world, budget);
         if (result is not PlanResult.Found found)
         {
             return Reject(re, result) with { NoPlan = NoPlanBodies.Of(result, _roads) };
@@ -89,33 +103,17 @@ public sealed class RoutePlanning
             return Reply.Refused(re, ReplyCode.Invalid, tooFar);
         }
 
-        lock (_planning)
-        {
-            RestOfTrip? rest = _sites.PlannerOf(world.State).Check(
-                CheckBodies.Read(request, positions.AddWays(trip), world), world.View(),
-                out PlanResult.InvalidQuery? invalid);
-            return rest is null
-                ? Reject(re, invalid!)
-                : Reply.Done(re, CheckBodies.Of(rest, world.State));
-        }
+        RestOfTrip? rest = _sites.PlannerOf(world.State).Check(
+            CheckBodies.Read(request, positions.AddWays(trip), world), world.View(),
+            out PlanResult.InvalidQuery? invalid);
+        return rest is null
+            ? Reject(re, invalid!)
+            : Reply.Done(re, CheckBodies.Of(rest, world.State));
     }
 
-    /// <summary>Plans a query; the answer is one of now, kept or not.</summary>
-    public PlanResult Plan(TripQuery query, PlanWorld world)
-    {
-        lock (_planning)
-        {
-            string key = KeyOf(query);
-            if (_answers.Find(key, world) is { } known)
-            {
-                return known;
-            }
-
-            PlanResult answer = _sites.PlannerOf(world.State).Plan(query, world.View());
-            _answers.Keep(key, world, answer);
-            return answer;
-        }
-    }
+    /// <summary>Plans a query within a budget, by default a whole one.</summary>
+    public PlanResult Plan(TripQuery query, PlanWorld world, PlanBudget? budget = null) =>
+        _sites.PlannerOf(world.State).Plan(query, world.View(), budget);
 
     private static Reply Reject(MessageId re, PlanResult result) => result switch
     {
@@ -145,18 +143,4 @@ public sealed class RoutePlanning
         string whole = changes.Length == 0 ? problem : $"{problem}; it would help to {changes}";
         return whole[..Math.Min(DeviceLimits.TextMax, whole.Length)];
     }
-
-    /// <summary>
-    /// A query in words: every field, lists item by item; a car by all that its model says.
-    /// </summary>
-    private static string KeyOf(TripQuery query) => string.Join(
-        '|',
-        query with { Vias = [], Connectors = [], PreferCompanies = [], AvoidCompanies = [] },
-        string.Join(',', query.Vias),
-        string.Join(',', query.Connectors),
-        string.Join(',', query.PreferCompanies),
-        string.Join(',', query.AvoidCompanies),
-        string.Join(',', query.AvoidEvses),
-        string.Join(',', query.Vehicle.DcCurve),
-        string.Join(',', query.Vehicle.Connectors));
 }

@@ -9,12 +9,13 @@ namespace Tomada.Node.Handlers.Plans;
 /// <summary>
 /// The ledger's locations and EVSEs as the planner's sites, each rebuilt when its published data
 /// changes. Every EVSE is in it, offered or not, so that an offer that ends changes no drive.
-/// EVSEs that never take reservations are left out, and so are locations without a road.
+/// Locations without a road are left out. Thread-safe.
 /// </summary>
 /// <param name="legs">The drives between sites.</param>
 /// <param name="roads">Finds the way to each location.</param>
 internal sealed class SiteCatalog(LegCache legs, LocationRoads roads)
 {
+    private readonly Lock _updating = new();
     private readonly Dictionary<LocationId, List<EvseId>> _evsesAt = [];
     private readonly SortedDictionary<LocationId, HealthFinding> _crowded = [];
     private ImmutableSortedDictionary<LocationId, PutLocation>? _locations;
@@ -31,6 +32,14 @@ internal sealed class SiteCatalog(LegCache legs, LocationRoads roads)
     /// <summary>Returns the planner of a state's sites.</summary>
     public TripPlanner PlannerOf(LedgerState state)
     {
+        lock (_updating)
+        {
+            return Update(state);
+        }
+    }
+
+    private TripPlanner Update(LedgerState state)
+    {
         HashSet<LocationId> changed = [.. Changes(_locations, state.Locations, each => each)
             .Select(each => each.Row.Location)];
         foreach ((PutEvse evse, bool isNew) in Changes(_evses, state.Evses, x => x.Published))
@@ -38,7 +47,7 @@ internal sealed class SiteCatalog(LegCache legs, LocationRoads roads)
             changed.Add(evse.Location);
             _evsesAt.TryAdd(evse.Location, new(1));
             _evsesAt[evse.Location].Remove(evse.Evse);
-            if (isNew && evse.Guarantee != ReservationGuarantee.None)
+            if (isNew)
             {
                 _evsesAt[evse.Location].Add(evse.Evse);
             }
@@ -114,7 +123,9 @@ internal sealed class SiteCatalog(LegCache legs, LocationRoads roads)
         }
 
         evses.Sort();
-        IEnumerable<PlannerEvse> used = evses.Take(RoutingLimits.EvsesPerSiteMax)
+        IEnumerable<PlannerEvse> used = evses
+            .OrderBy(evse => state.Evses[evse].Published.Guarantee == ReservationGuarantee.None)
+            .Take(RoutingLimits.EvsesPerSiteMax)
             .Select(evse => PlannerEvseOf(state.Evses[evse]));
         return new ChargingSite(id, at.Name, way.Place, way.At, [.. used]) { Access = way };
     }

@@ -9,11 +9,8 @@ public static class TripPlanLimits
     /// <summary>Points in the paths of one plan. With more, the paths are simplified.</summary>
     public const int PathPointsMax = 1_500;
 
-    /// <summary>Planning results in the cache. The least recently used is dropped.</summary>
-    public const int AnswersKept = 256;
-
-    /// <summary>Road sections in those results, at about 250 bytes each.</summary>
-    public const int EdgesKeptMax = 100_000;
+    /// <summary>How far ahead a departure can be. A later one is rejected.</summary>
+    public static TimeSpan DepartureAheadMax { get; } = TimeSpan.FromDays(3_650);
 
     /// <summary>
     /// Road sections per drive in a reply that would be too large. With more, neighboring sections

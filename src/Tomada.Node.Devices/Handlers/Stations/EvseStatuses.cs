@@ -37,8 +37,8 @@ internal sealed class EvseStatuses(HandlerLedger ledger, StationHandler stations
         ImmutableSortedDictionary<EvseId, EvseStatus>.Builder all = _forPlans.ToBuilder();
         foreach (OwnEvse each in _own.Update(state.Evses, state.Calendar, Describe()))
         {
-            if (each.Shown is not null
-                && (stations.StationOf(each.Id) is not null || each.Record?.IsOffered(now) == true))
+            bool isInService = each.Record?.IsInService(now) == true;
+            if (each.Shown is not null && (stations.StationOf(each.Id) is not null || isInService))
             {
                 all[each.Id] = each.Status;
             }

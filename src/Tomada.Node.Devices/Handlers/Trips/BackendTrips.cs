@@ -32,11 +32,10 @@ internal sealed class BackendTrips(
         TaskCompletionSource<Reply> result =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        // A plan that is canceled before it begins would never release its place in the limit.
         Reply? rejection = await loop.RunAsync(
             () => plans.TryBegin(
                 new MessageId(Guid.CreateVersion7()), request, [],
-                reply => Task.FromResult(result.TrySetResult(reply)), CancellationToken.None),
+                reply => Task.FromResult(result.TrySetResult(reply)), ct),
             ct).ConfigureAwait(false);
         return rejection ?? await result.Task.WaitAsync(ct).ConfigureAwait(false);
     }

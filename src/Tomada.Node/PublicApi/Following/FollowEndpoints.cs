@@ -25,7 +25,7 @@ public sealed record FollowSide
     internal Func<long> NetworkHeight { get; init; } = () => 0;
 
     /// <summary>Plans a journey; null if the node has no planner.</summary>
-    internal Func<PlanRequest, Reply>? Plan { get; init; }
+    internal Func<PlanRequest, CancellationToken, Reply>? Plan { get; init; }
 
     /// <summary>The option that names the address, for errors; null for tomada.json.</summary>
     internal string? ListenSetting { get; init; }

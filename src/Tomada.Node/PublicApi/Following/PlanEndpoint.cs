@@ -1,23 +1,25 @@
 using System.Text.Json;
+using System.Threading.Channels;
 using Tomada.DeviceApi;
 using Tomada.Node.PublicApi.Http;
 
 namespace Tomada.Node.PublicApi.Following;
 
-/// <summary>Plans journeys for anyone, one at a time. A plan reserves nothing.</summary>
+/// <summary>Plans journeys for anyone, a few at a time. A plan reserves nothing.</summary>
 /// <param name="plan">Runs the planner; null where there is none.</param>
 /// <param name="rests">Whether to pause after each plan for as long as it took, which leaves a
 /// member's processor to consensus.</param>
 /// <param name="wall">The wall clock.</param>
-internal sealed class PlanEndpoint(Func<PlanRequest, Reply>? plan, bool rests, TimeProvider wall)
+internal sealed class PlanEndpoint(
+    Func<PlanRequest, CancellationToken, Reply>? plan, bool rests, TimeProvider wall)
 {
     public const string Path = "/v1/plans";
 
     private readonly AddressShares _waiting =
         new(PublicApiLimits.PlansWaitingMax, PublicApiLimits.PlansWaitingPerAddressMax);
 
-    private readonly Lock _gate = new();
-    private Task _last = Task.CompletedTask;
+    private readonly Channel<bool> _running =
+        Channel.CreateBounded<bool>(PublicApiLimits.PlansAtOnceMax);
 
     public static ApiRoute Route { get; } = ApiRoute.Open(
         Path, "planJourney",
@@ -73,28 +75,25 @@ internal sealed class PlanEndpoint(Func<PlanRequest, Reply>? plan, bool rests, T
             (plan is null ? null : _waiting.TryTake(context.Connection.RemoteIpAddress))
             ?? throw new ApiProblemException(
                 ApiProblem.Busy("The planner is busy. Retry later, or ask a follower."));
-        TaskCompletionSource<Reply> result =
-            new(TaskCreationOptions.RunContinuationsAsynchronously);
-        lock (_gate)
+        CancellationToken aborted = context.RequestAborted;
+        await _running.Writer.WriteAsync(true, aborted);
+        long begun = wall.GetTimestamp();
+        try
         {
-            _last = RunAfterAsync(_last, request, result, context.RequestAborted);
+            // A plan can take seconds, so it must not hold a pool thread that consensus needs.
+            return await Task.Factory.StartNew(
+                () => plan!(request, aborted), aborted, TaskCreationOptions.LongRunning,
+                TaskScheduler.Default);
         }
-
-        return await result.Task;
+        finally
+        {
+            _ = ReleaseAfterAsync(rests ? wall.GetElapsedTime(begun) : TimeSpan.Zero);
+        }
     }
 
-    private async Task RunAfterAsync(
-        Task previous, PlanRequest request, TaskCompletionSource<Reply> result,
-        CancellationToken aborted)
+    private async Task ReleaseAfterAsync(TimeSpan pause)
     {
-        await previous.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        long begun = wall.GetTimestamp();
-        // A plan can take seconds, so it must not hold a pool thread that consensus needs.
-        Task<Reply> planning = Task.Factory.StartNew(
-            () => plan!(request), aborted, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-        await ((Task)planning).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        result.SetFromTask(planning);
-        await Task.Delay(
-            rests ? wall.GetElapsedTime(begun) : TimeSpan.Zero, wall, CancellationToken.None);
+        await Task.Delay(pause, wall, CancellationToken.None);
+        _running.Reader.TryRead(out _);
     }
 }

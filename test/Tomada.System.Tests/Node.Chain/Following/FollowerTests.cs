@@ -74,7 +74,8 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         Assert.Equal((status, plans), await PlanAsync(second.Url, journey));
 
         // The CPO's signed forecast arrives through both followers.
-        await Eventually.UntilAsync(() => second.Feature.Chain.Outlooks.View.Book.Epoch > 0);
+        await Eventually.UntilAsync(
+            () => second.Feature.Chain.Outlooks.View.Book.EndsMs < long.MaxValue);
         JsonNode network = JsonNode.Parse(await ReadAsync(second.Url, "/v1/network"))!;
         Assert.Equal("zz-000", (string?)network["self"]);
         Assert.Equal(1, (int)network["follower"]!["sources"]!);
@@ -137,7 +138,7 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         bool usesPool = false;
         await using PublicApiHost api = await member.ServeAsync(new()
         {
-            Plan = _ =>
+            Plan = (_, _) =>
             {
                 usesPool |= Thread.CurrentThread.IsThreadPoolThread;
                 finish.Wait(TimeSpan.FromSeconds(60));

@@ -135,6 +135,13 @@ public sealed class FilePlanTests : IDisposable
         Assert.Equal(isUsed, HasPlan(Noon));
     }
 
+    [Fact]
+    public void A_trip_that_needs_no_stop_has_a_plan_without_any_usable_EVSE()
+    {
+        _stations.Each(location => location["publish"] = false).Save();
+        Assert.Empty(Plan(Noon, "alagoinhas")["plans"]![0]!["stops"]!.AsArray());
+    }
+
     private static Action<JsonObject> Names(params string[] tariffs) => evse =>
         evse["connectors"]![0]!["tariff_ids"] =
             new JsonArray([.. tariffs.Select(each => (JsonNode)each)]);
@@ -163,12 +170,12 @@ public sealed class FilePlanTests : IDisposable
         }
     }
 
-    private JsonNode Plan(string departure)
+    private JsonNode Plan(string departure, string to = "recife")
     {
         string json = Path.Combine(_stations.Path, "plan.txt");
         PlanCommand.Create().Parse(
             [
-                "salvador", "recife", "--stations", _stations.Path, "--departure", departure,
+                "salvador", to, "--stations", _stations.Path, "--departure", departure,
                 "--plans", "1", "--json", json,
             ])
             .Invoke(new() { EnableDefaultExceptionHandler = false });
