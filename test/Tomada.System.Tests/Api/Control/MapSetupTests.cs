@@ -180,9 +180,9 @@ public sealed class MapSetupTests : IAsyncDisposable
             {
                 Task<string> health = _http.GetStringAsync($"{Staff}/control/v1/health", Stop);
                 await _network.TickDuringAsync(health);
-                return await health;
+                return JsonElement.Parse(await health).GetProperty("problems").GetRawText();
             },
-            health => health.Contains("cannot read its road", StringComparison.Ordinal) == isShown);
+            problems => problems.Contains("Upload the map", StringComparison.Ordinal) == isShown);
     }
 
     [Fact]
