@@ -3764,6 +3764,249 @@ export interface components {
              */
             treeSize: number;
         };
+        /** @description One to five plans, the best first. Alternatives that would not fit into the message are left out, and stretches of one highway at one speed may be joined. */
+        PlanReply: {
+            /** @description The plans. */
+            plans: {
+                /** @description When the car leaves. */
+                departure: string;
+                /** @description When it arrives. */
+                arrival: string;
+                /** @description Charge then. */
+                arrivalSocPermille: number;
+                /** @description The stops' prices together. */
+                price: {
+                    amount: number;
+                    /** @description ISO 4217 */
+                    currency: string;
+                };
+                /** @description The drives. */
+                drives: {
+                    /** @description The place where it starts. */
+                    from: string;
+                    /** @description The place where it ends. */
+                    to: string;
+                    /** @description The road sections. */
+                    edges: {
+                        /** @description The place that it leads to. */
+                        to: string;
+                        /** @description Its sign or name. */
+                        highway: string;
+                        /** @description Metres. */
+                        lengthM: number;
+                        /** @description The planned average. */
+                        speedKmh: number;
+                        /** @description True where it costs a toll, which is in no price here. */
+                        toll?: null | boolean;
+                        /** @description True where a ferry carries the car: the battery gives nothing. */
+                        ferry?: null | boolean;
+                        /** @description Metres gained in height, added up; absent: none, or nobody knows. */
+                        riseM?: null | number;
+                        /** @description Metres lost: the same. */
+                        fallM?: null | number;
+                        /** @description True where the map lacks the way, so that its length is an estimate on the safe side. */
+                        estimated?: null | boolean;
+                    }[];
+                    /** @description Its course for a map, as an encoded polyline with five decimals. */
+                    path?: null | string;
+                }[];
+                /** @description The stops. */
+                stops: {
+                    /** @description Where; its company is the owner. */
+                    evse: string;
+                    /** @description The site. */
+                    location: string;
+                    /** @description The site's place on the road graph. */
+                    place: string;
+                    /** @description OCPI ConnectorType. */
+                    standard: string;
+                    /** @description OCPI PowerType. */
+                    powerType: string;
+                    /** @description The connector's. */
+                    powerMaxW: number;
+                    /** @description What to reserve. */
+                    window: {
+                        /** @description a time such as 2026-11-23T14:00:00.000Z */
+                        from: string;
+                        /** @description a time such as 2026-11-23T14:00:00.000Z */
+                        until: string;
+                    };
+                    /** @description When the car arrives. */
+                    arrival: string;
+                    /** @description Charge then. */
+                    arrivalSocPermille: number;
+                    /** @description When charging ends. */
+                    chargeUntil: string;
+                    /** @description When the car drives on. */
+                    departure: string;
+                    /** @description Charge then. */
+                    departureSocPermille: number;
+                    /** @description What is charged. */
+                    energyWh: number;
+                    /** @description The estimate, by the tariff at the time of the stop. */
+                    price: {
+                        amount: number;
+                        /** @description ISO 4217 */
+                        currency: string;
+                    };
+                    /** @description When charging starts. */
+                    chargeFrom?: string;
+                    /** @description How long the car waits for the EVSE. */
+                    waitMs?: null | number;
+                    /** @description How likely the stop can be had as planned. */
+                    confidencePermille?: null | number;
+                    /** @description EVSEs that could serve instead while the other stops stay. */
+                    others?: null | {
+                        /** @description Where. */
+                        evse: string;
+                        /** @description Its site. */
+                        location: string;
+                        /** @description What to reserve there. */
+                        window: {
+                            /** @description a time such as 2026-11-23T14:00:00.000Z */
+                            from: string;
+                            /** @description a time such as 2026-11-23T14:00:00.000Z */
+                            until: string;
+                        };
+                        /** @description What is charged. */
+                        energyWh: number;
+                        /** @description The estimate. */
+                        price: {
+                            amount: number;
+                            /** @description ISO 4217 */
+                            currency: string;
+                        };
+                        /** @description How much later the car is at the next stop; negative: earlier. */
+                        laterMs: number;
+                        /** @description As for the stop. */
+                        keeps?: null | string;
+                    }[];
+                    /** @description Number of the plug to reserve, where plugs of the EVSE differ in price. */
+                    connector?: null | number;
+                    /** @description PROMISED if the EVSE cannot lock itself for a reservation, so that the CPO may have to move it. NONE if the stop is not to be reserved. Absent means LOCKED. */
+                    keeps?: null | string;
+                    /** @description The location's IANA time zone, in which to show its times. */
+                    timeZone?: null | string;
+                }[];
+                /** @description What driving takes. */
+                drivenWh?: null | number;
+                /** @description How likely every stop can be had as planned: a rough figure. */
+                confidencePermille?: null | number;
+                /** @description When the car is at the places to pass. */
+                vias?: null | {
+                    /** @description Where. */
+                    place: string;
+                    /** @description When the car comes. */
+                    arrival: string;
+                    /** @description When it drives on. */
+                    departure: string;
+                    /** @description Charge then. */
+                    socPermille: number;
+                }[];
+                /** @description The total in each currency. Present only if the stops use several, and price is then the first of them. */
+                prices?: null | unknown[];
+            }[];
+            /** @description The places that were used for the request's coordinates. */
+            snapped?: null | {
+                /** @description from, to or via. */
+                field: string;
+                /** @description The place's id. */
+                place: string;
+                /** @description The name of the place, or of its road. */
+                name: string;
+                /** @description The straight-line distance to the map's roads. The plans include an estimate of that way. */
+                distanceM: number;
+                /** @description For via: the position in the list, from 0. */
+                index?: null | number;
+            }[];
+        };
+        /** @description Asks for plans of a journey. */
+        PlanRequest: {
+            /** @description The start: a place id of the node's road map, or "latitude,longitude" in degrees. */
+            from: string;
+            /** @description The destination, in the same form. */
+            to: string;
+            /** @description State of charge at departure, 0 to 1000. */
+            startSocPermille: number;
+            /** @description The ID of a built-in car model, which 'tomada cars' lists, or a whole model: id, name, batteryWh, consumption, dcCurve, acPowerMaxW, acPhases and connectors. */
+            vehicle: string | {
+                /** @description text of 1 to 40 UTF-8 bytes without control characters */
+                id: string;
+                /** @description text of 1 to 80 UTF-8 bytes without control characters */
+                name: string;
+                batteryWh: number;
+                consumption: {
+                    rollingWhPerKm: number;
+                    airWhPerKmAt100: number;
+                    auxiliaryW: number;
+                };
+                /** @description points in ascending order of socPermille, from 0 to 1000 */
+                dcCurve: {
+                    socPermille: number;
+                    powerW: number;
+                }[];
+                acPowerMaxW: number;
+                /** @description a list of 1 to 8 items */
+                connectors: string[];
+                /** @description text of 1 to 300 UTF-8 bytes without control characters */
+                source?: string;
+                acPhases?: number;
+            };
+            /** @description Ledger time; default: now. */
+            departure?: string;
+            /** @description Never below this; 0 to 900, default 100. */
+            reserveSocPermille?: null | number;
+            /** @description Never charged above this; 100 to 1000, default 1000. */
+            chargeMaxPermille?: null | number;
+            /**
+             * @description FASTEST (default), CHEAPEST, FEWEST_STOPS or GREENEST; all but the first take at most half as long again as it.
+             * @enum {string}
+             */
+            objective?: "FASTEST" | "CHEAPEST" | "FEWEST_STOPS" | "GREENEST";
+            /** @description Whose EVSEs are not used. */
+            avoidCompanies?: null | string[];
+            /** @description Places to pass, in this order; up to 8. */
+            via?: null | {
+                /** @description A place id, or "latitude,longitude" in degrees. */
+                place: string;
+                /** @description How long the car stays there; up to 48 h, default 0. */
+                stayMs?: null | number;
+            }[];
+            /** @description Left at the end; 0 to 1000, default the reserve. */
+            arrivalSocPermille?: null | number;
+            /** @description OCPI ConnectorTypes to use; default all that fit. */
+            connectors?: null | string[];
+            /** @description Whose EVSEs are liked: a stop elsewhere must be worth ten minutes. */
+            preferCompanies?: null | string[];
+            /** @description Most that the plan may cost; its currency is the plan's. */
+            priceMax?: {
+                amount: number;
+                /** @description ISO 4217 */
+                currency: string;
+            };
+            /** @description Most that a kWh may cost at any stop. */
+            pricePerKwhMax?: {
+                amount: number;
+                /** @description ISO 4217 */
+                currency: string;
+            };
+            /** @description Load beside the driver; 0 to 5,000, default 0. */
+            payloadKg?: null | number;
+            /** @description Outside; -40 to 55, default 20. */
+            temperatureC?: null | number;
+            /** @description Most plans of the reply; 1 to 5, default 3. */
+            plansMax?: null | number;
+            /** @description Longest wait for a free EVSE at one stop; up to 24 h, default 2 h. */
+            waitMaxMs?: null | number;
+            /** @description The driver's top speed; 20 to 150, default 130. */
+            speedMaxKmh?: null | number;
+            /** @description The usable battery, if it differs from the model's; 1,000 to 1,000,000. */
+            batteryWh?: null | number;
+            /** @description True to allow stops without a reservation if no fully reservable plan exists. Such a stop has keeps NONE, and must be left out of request/reserve. */
+            allowUnreserved?: null | boolean;
+            /** @description True to allow stops in different currencies in one plan. */
+            mixCurrencies?: null | boolean;
+        };
         /** @description OCPI PriceComponent. */
         PriceComponent: {
             /** @description The dimension that is priced. One of ENERGY, TIME, FLAT, or what later rules add. */
@@ -5889,7 +6132,11 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PlanRequest"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -5897,7 +6144,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": Record<string, unknown>;
+                    "application/json": components["schemas"]["PlanReply"];
                 };
             };
             "4XX": components["responses"]["Problem"];
