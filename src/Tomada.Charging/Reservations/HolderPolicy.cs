@@ -90,7 +90,9 @@ public static class HolderPolicy
         TimeWindow window = LegReports.StartWindow(state.Rules, leg);
         if (!session.Period.Overlaps(window))
         {
-            return LegExcuse.None;
+            // The leg stands after an early charge, because it may be for the way back.
+            bool isEarly = session.Start < window.From && session.Grant?.InPlaceOf is not null;
+            return isEarly && session.HasCharged ? LegExcuse.Came : LegExcuse.None;
         }
 
         if (!session.HasCharged)

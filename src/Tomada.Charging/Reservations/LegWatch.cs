@@ -22,7 +22,7 @@ public enum LegExcuse
     /// <summary>It moved from its lead time on, and the driver may not have learned that.</summary>
     Moved = 1,
 
-    /// <summary>Its holder came, but got less than was reserved. The reservation stands.</summary>
+    /// <summary>Its holder came early, or got less than was reserved. The leg stands.</summary>
     Came = 100,
 
     /// <summary>Its holder charged ad hoc at a suitable connector of the location.</summary>

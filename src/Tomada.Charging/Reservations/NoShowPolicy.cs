@@ -72,6 +72,50 @@ public static class NoShowPolicy
         return until.Since(from) >= ReservationPolicy.WaitOf(leg) ? CreateCredit(state, id) : null;
     }
 
+    /// <summary>Lists the legs that took a leg's place at its location, one after the other. A
+    /// reservation for a much later visit does not count.</summary>
+    public static IEnumerable<LegId> ListReplacements(LedgerState state, LegId id)
+    {
+        Leg? leg = state.FindLeg(id);
+        LocationId? location = LocationOf(leg);
+        while (leg?.ReplacedBy is { } by && state.Trips.TryGetValue(by, out Trip? trip))
+        {
+            Timestamp latest = leg.Request.Window.Until.Plus(ChargingLimits.HolderEarlyMax);
+            leg = trip.Legs.FirstOrDefault(
+                each => LocationOf(each) == location && each.Request.Window.From <= latest);
+            if (leg is not null)
+            {
+                yield return new LegId(by, leg.Number);
+            }
+        }
+
+        LocationId? LocationOf(Leg? of) =>
+            of is null ? null : state.Evses.GetValueOrDefault(of.Request.Evse)?.Published.Location;
+    }
+
+    /// <summary>Returns the credit of a leg whose driver came for its replacement, or null.
+    /// </summary>
+    /// <param name="state">The ledger, with the trips of all those legs.</param>
+    /// <param name="id">The replaced leg.</param>
+    /// <param name="sessionsOf">Lists the ad hoc sessions that may be a leg's holder's.</param>
+    public static CreditCdr? FindMovedCredit(
+        LedgerState state, LegId id, Func<LegId, IEnumerable<CpoSession>> sessionsOf)
+    {
+        if (!state.Edition.CorrectsCharges || CreateCredit(state, id) is not { } credit)
+        {
+            return null;
+        }
+
+        return ListReplacements(state, id).Any(HasCome) ? credit : null;
+
+        // A driver whom the CPO has failed there could not come.
+        bool HasCome(LegId next) => state.FindLeg(next) is { } leg
+            && (leg.State is LegState.Charging or LegState.Fulfilled or LegState.Broken
+                || leg.Attempt > 0
+                || sessionsOf(next).Any(
+                    each => HolderPolicy.ExcuseOf(state, leg, each) != LegExcuse.None));
+    }
+
     /// <summary>Returns the credit that is due for a leg that has ended, or null.</summary>
     /// <param name="state">The ledger, with the leg's trip even if it is archived.</param>
     /// <param name="id">The leg.</param>

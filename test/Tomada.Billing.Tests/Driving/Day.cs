@@ -34,6 +34,9 @@ internal sealed record Outage(bool IsOfCpo, int From, int Minutes);
 internal sealed record Booked(int Evse, int Arrival)
 {
     public const int WindowMinutes = 15;
+
+    /// <summary>Whether it replaces an earlier window, too late for a free cancellation.</summary>
+    public bool IsMoved { get; init; }
 }
 
 /// <summary>One driver's stop. Unlike a <see cref="Visit"/>, it depends on what the product does.

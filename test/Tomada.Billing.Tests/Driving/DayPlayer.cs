@@ -118,27 +118,38 @@ internal sealed class DayPlayer(Day day, SimulatedNetwork network, Site site)
     {
         (int number, int arrival) = errand.Booked!;
         (EvseId evse, long gridMs) = (site.IdOf(number), network.Ledger.State.Rules.GridMs);
-        long earliestMs = Now.AddMinutes(Math.Max(0, 1 - arrival) + 0.5).ToUnixTimeMilliseconds();
-        Timestamp from = new(((earliestMs / gridMs) + 1) * gridMs);
-        TimeWindow window = new(from, from.Plus(TimeSpan.FromMinutes(Booked.WindowMinutes)));
-        byte[] secret = Digest.Of([(byte)driver]).ToArray();
-        LegRequest request = new(
-            evse, window, 20_000, Vouchers.TariffOf(network.Ledger.State, evse)!.Value,
-            new Money(3_000, Currency.Brl), LegRequest.HashSecret(secret));
-        var held = network.Ledger.Submit(
-            EmspId, new ProposeTrip(Digest.Of(secret), PriorityClass.Normal, 60_000, [request]));
-        LegId leg = new(new TripId(held.Id.Digest), 1);
-        network.Legs[leg] = new DriverLeg($"{driver}", secret, IsUntilFull: false);
-        await PassAsync(2);
-        LegState? state = network.Ledger.State.FindLeg(leg)?.State;
-        Assert.True(state == LegState.Confirmed, $"A reservation is {state}: {held.Outcome}");
-        _accounts.Add(errand, leg);
+        LegId? old = errand.Booked.IsMoved ? await ConfirmAsync(StartIn(1), null) : null;
+        Timestamp from =
+            StartIn(Math.Max(0, 1 - arrival) + (old is null ? 0.5 : Booked.WindowMinutes + 6));
+        LegId leg = await ConfirmAsync(from, old?.Trip);
+        TimeWindow window = network.Ledger.State.FindLeg(leg)!.Request.Window;
         while (network.Ledger.Now() < new Timestamp(from.UnixMs + ((arrival - 1) * 60_000)))
         {
             await PassAsync(1);
         }
 
         return window;
+
+        Timestamp StartIn(double minutes) =>
+            new(((Now.AddMinutes(minutes).ToUnixTimeMilliseconds() / gridMs) + 1) * gridMs);
+
+        async Task<LegId> ConfirmAsync(Timestamp start, TripId? replaces)
+        {
+            byte[] secret = Digest.Of([(byte)driver, (byte)(replaces is null ? 0 : 1)]).ToArray();
+            LegRequest request = new(
+                evse, new(start, start.Plus(TimeSpan.FromMinutes(Booked.WindowMinutes))), 20_000,
+                Vouchers.TariffOf(network.Ledger.State, evse)!.Value,
+                new Money(3_000, Currency.Brl), LegRequest.HashSecret(secret));
+            var held = network.Ledger.Submit(EmspId, new ProposeTrip(
+                Digest.Of(secret), PriorityClass.Normal, 60_000, [request], replaces));
+            LegId id = new(new TripId(held.Id.Digest), 1);
+            network.Legs[id] = new DriverLeg($"{driver}", secret, IsUntilFull: false);
+            await PassAsync(2);
+            LegState? state = network.Ledger.State.FindLeg(id)?.State;
+            Assert.True(state == LegState.Confirmed, $"A reservation is {state}: {held.Outcome}");
+            _accounts.Add(errand, id);
+            return id;
+        }
     }
 
     private async Task ArriveAsync(Errand errand, Car car)

@@ -8,10 +8,21 @@ internal static class KnownDays
 {
     private static readonly Errand s_card = new(Card, 1, 5);
 
+    private static readonly Errand[] s_moved =
+    [
+        s_card with { Booked = new(1, 1) { IsMoved = true } },
+        s_card with { Booked = new(1, -20) { IsMoved = true } },
+        s_card with { Booked = new(1, 0) { IsMoved = true }, By = Nothing },
+    ];
+
     public static Dictionary<string, Day> All { get; } = new()
     {
         ["12 minutes early"] = new(Ocpp16, s_card with { Minutes = 15, Booked = new(1, -12) }),
         ["early at an MQTT station"] = new(Mqtt, s_card with { Booked = new(1, -3) }),
+        ["gone before the lead time"] = new(Ocpp16, s_card with { Booked = new(1, -30) }),
+        ["gone before a backend's lead time"] = new(Ocpi221, s_card with { Booked = new(1, -30) }),
+        ["a moved stop"] = new(Ocpp201, s_moved),
+        ["a moved stop at a backend"] = new(Ocpi221, s_moved),
         ["the other socket"] = new(Ocpp201, s_card with { Booked = new(2, 1) }),
         ["the next station"] =
             new(Ocpp16, s_card with { Booked = new(2, -3) }) { HasTwoStations = true },

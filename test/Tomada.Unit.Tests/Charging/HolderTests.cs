@@ -59,6 +59,31 @@ public class HolderTests
         Assert.Equal(fee, site.SettleFee(new LegWatch(Site.At(60), null), session));
     }
 
+    [Theory]
+    [InlineData(true, 5_000, 0)]
+    [InlineData(true, 50, 300)]
+    [InlineData(false, 5_000, 300)]
+    public void A_known_holder_who_charges_before_the_lead_time_keeps_the_leg_without_a_fee(
+        bool isKnown, long energyWh, long fee)
+    {
+        Site site = new();
+        CpoSession session = site.Charge(energyWh);
+        session = session with
+        {
+            Grant = session.Grant! with { Voucher = null, InPlaceOf = isKnown ? site.Id : null },
+            Report = session.Report with
+            {
+                StartedAt = Site.At(-90),
+                Readings = [new(Site.At(-89), energyWh)],
+            },
+        };
+        LegWatch watch =
+            new LegWatch(Site.At(60), null).WithSessions(site.State, site.Leg, [session]);
+
+        Assert.False(watch.MayFree(site.State, site.Trip, site.Leg, Site.At(15)));
+        Assert.Equal(fee, site.SettleFee(watch));
+    }
+
     [Fact]
     public void A_holder_who_replaces_the_reservation_while_charging_holds_the_new_one()
     {

@@ -21,6 +21,8 @@ internal sealed class FeeCredits
     private readonly Func<LegId, Money?> _findBalance;
     private readonly LedgerSubmitter _submitter;
     private readonly ConcurrentDictionary<LegId, Waiting> _fees = [];
+    private readonly ConcurrentDictionary<LegId, (LegId Leg, IReadOnlyList<CpoSession> Sessions)>
+        _awaited = [];
     private readonly Wakeup _wakeup = new();
 
     public FeeCredits(
@@ -54,6 +56,16 @@ internal sealed class FeeCredits
     /// </summary>
     public bool TrySettle(LegId leg, LegWatch watch)
     {
+        // While a replacement is ahead, only a change of it or of its sessions needs a new look.
+        if (_awaited.TryGetValue(leg, out var awaited)
+            && _ledger.State().FindLeg(awaited.Leg)?.State == LegState.Confirmed
+            && _holders.Of(awaited.Leg).SequenceEqual(awaited.Sessions))
+        {
+            return false;
+        }
+
+        _awaited.TryRemove(leg, out _);
+
         // An EVSE that was never usable leaves no time in the watch.
         Timestamp now = _ledger.Now();
         Timestamp from = new[] { watch.UsableAt, now.Plus(-CpoLimits.FeeChecksRepeatedFor) }.Max();
@@ -86,7 +98,8 @@ internal sealed class FeeCredits
 
         IEnumerable<CpoSession> sessions = _holders.ListPossible(_ledger, leg);
         return NoShowPolicy.FindCredit(state, leg, watch, sessions) is null
-            || AddAsync(state, leg).IsCompletedSuccessfully;
+            ? TrySettleReplaced(state, leg)
+            : AddAsync(state, leg).IsCompletedSuccessfully;
     }
 
     public Worker CreateWorker() => new("fee credits", StepAsync)
@@ -112,6 +125,47 @@ internal sealed class FeeCredits
         {
             Duty = new("creditFee", $"sessions/{fee.Leg}", fee.Home, waiting.Owed),
         };
+    }
+
+    /// <summary>Returns whether the driver came for the leg's replacement, or no longer can.
+    /// </summary>
+    private bool TrySettleReplaced(LedgerState state, LegId leg)
+    {
+        if (!state.Edition.CorrectsCharges || NoShowPolicy.CreateCredit(state, leg) is null)
+        {
+            return true;
+        }
+
+        LegId last = leg;
+        while (state.FindLeg(last)!.ReplacedBy is { } by)
+        {
+            if (_ledger.Archive.TryInclude(state, by) is not { } view)
+            {
+                return false;
+            }
+
+            state = view;
+            if (NoShowPolicy.ListReplacements(state, last).Take(1).ToArray() is not [var next])
+            {
+                break;
+            }
+
+            last = next;
+        }
+
+        bool isOpen = state.FindLeg(last)!.State == LegState.Confirmed;
+        if (NoShowPolicy.FindMovedCredit(state, leg, id => _holders.ListPossible(_ledger, id))
+            is not null)
+        {
+            return AddAsync(state, leg).IsCompletedSuccessfully;
+        }
+
+        if (isOpen)
+        {
+            _awaited[leg] = (last, _holders.Of(last));
+        }
+
+        return !isOpen;
     }
 
     private void Keep(BrokenLeg fee) =>
