@@ -182,6 +182,33 @@ public static class RoutingLimits
     public static TimeSpan SlackAfter { get; } = TimeSpan.FromMinutes(20);
 
     /// <summary>
+    /// Further slack after charging, as a share of the driving time before the stop. A window gets
+    /// it as far as the EVSE is free.
+    /// </summary>
+    public const int SlackGrowthPermille = 100;
+
+    /// <summary>Most of that further slack at one stop.</summary>
+    public static TimeSpan SlackGrowthMax { get; } = TimeSpan.FromMinutes(90);
+
+    /// <summary>Slack after charging below which the check of a trip extends a window.</summary>
+    public static TimeSpan SlackKept { get; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>Longest wait for the new window of a stop that the car has missed.</summary>
+    public static TimeSpan MoveWaitMax { get; } = TimeSpan.FromHours(12);
+
+    /// <summary>
+    /// Share of the expected time by which a car may be early. The check of a trip gives up no
+    /// window that such a car could still use.
+    /// </summary>
+    public const int EarlyPermille = 300;
+
+    /// <summary>
+    /// Energy that a changed reservation allows beyond the expected charge, as a share of the
+    /// battery.
+    /// </summary>
+    public const int LimitSparePermille = 100;
+
+    /// <summary>
     /// Time assumed from arrival until charging starts, for parking, plugging in and authorization.
     /// </summary>
     public static TimeSpan PlugIn { get; } = TimeSpan.FromMinutes(3);

@@ -141,8 +141,11 @@ internal sealed class RequestHandler(
                 Send(message, op, Queries.Preview(envelope.Id, message.From, preview));
                 break;
             case RequestOp.Check when message.TryRead(out CheckRequest? check):
-                Plan(message, op, answer => plans.TryCheck(
-                    envelope.Id, check, planOf?.Invoke(message.From), answer, ct));
+                IEnumerable<LegId> legs = check.Stops.Select(each => each.Leg).OfType<LegId>();
+                Plan(message, op, answer =>
+                    Queries.FindOwn(envelope.Id, message.From, "stops", legs, out var held)
+                    ?? plans.TryCheck(
+                        envelope.Id, check, held, planOf?.Invoke(message.From), answer, ct));
                 break;
             case RequestOp.Late when message.TryRead(out LateRequest? late):
                 Send(message, op, Queries.Postpone(envelope.Id, message.From, late));

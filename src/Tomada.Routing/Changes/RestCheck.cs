@@ -5,7 +5,8 @@ namespace Tomada.Routing;
 
 /// <summary>
 /// Follows a car through a fixed list of stops, with the planner's drives, curves and slots. Two
-/// points can have a fast and a frugal drive between them, so it follows several ways at once.
+/// points can have a fast and a frugal drive between them, so it follows several ways at once. It
+/// keeps, extends, moves or cancels the reservation of each stop that has terms.
 /// </summary>
 internal sealed class RestCheck
 {
@@ -52,16 +53,32 @@ internal sealed class RestCheck
     public RestOfTrip Run()
     {
         RestOfTrip kept = Attempt(keepsReserve: true);
-        return kept.Arrival is null ? Attempt(keepsReserve: false) : kept;
+        return CancelUsed(kept.Arrival is null ? Attempt(keepsReserve: false) : kept);
 
         RestOfTrip Attempt(bool keepsReserve)
         {
             RestOfTrip unmoved = Follow(keepsReserve, moves: false);
-            return _query.MayMove && unmoved.Problem?.Kind == RestProblemKind.Late
+            return _query.MayMove
+                && unmoved is { Arrival: null, Problem.Kind: RestProblemKind.Late }
                 && Follow(keepsReserve, moves: true) is { Arrival: not null } moved
                 ? moved
                 : unmoved;
         }
+    }
+
+    /// <summary>A car that charged ad hoc needs its reservation only if it lacks energy.</summary>
+    private RestOfTrip CancelUsed(RestOfTrip rest)
+    {
+        if (_query is not { EndedAt: not null, Stops: [{ Terms: not null }, ..] })
+        {
+            return rest;
+        }
+
+        bool lacksEnergy = rest.Problem
+            is { Stop: 1, Kind: RestProblemKind.LowBattery or RestProblemKind.OutOfRange };
+        return lacksEnergy || rest.Stops is not [var used, ..]
+            ? rest
+            : rest with { Stops = rest.Stops.SetItem(0, used with { Change = StopChange.Cancel }) };
     }
 
     private RestOfTrip Follow(bool keepsReserve, bool moves)
@@ -76,7 +93,10 @@ internal sealed class RestCheck
             new(
                 _query.IsStarted ? _points[0].Spot : _ends[0],
                 _query.IsStarted ? _query.Stops[0].Window.From : trip.Departure,
-                (int)((long)_car.BatteryWh * trip.StartSocPermille / 1000), windowFrom, [], null),
+                (int)((long)_car.BatteryWh * trip.StartSocPermille / 1000), windowFrom, [], null)
+            {
+                Stay = FindFirstStay(),
+            },
         ];
         foreach (Point point in _points)
         {
@@ -95,7 +115,19 @@ internal sealed class RestCheck
         }
 
         Way end = ways[0];
-        return new RestOfTrip(end.Stops, end.At, _car.SocPermille(end.EnergyWh), end.Low);
+        return new RestOfTrip(
+            end.Stops, end.At, _car.SocPermille(end.EnergyWh), end.Low ?? end.Short);
+    }
+
+    /// <summary>Returns the stay during which the car charges at a started first stop.</summary>
+    private TimeSpan FindFirstStay()
+    {
+        int passed = Math.Min(_points[0].Stop?.ViasBefore ?? 0, _query.Trip.Vias.Length);
+        return _query.IsStarted && passed > 0
+            && DrivesBetween(_ends[passed], _points[0].Spot) is [var drive, ..]
+            && drive.Duration <= RoutingLimits.StayDriveMax
+                ? _query.Trip.Vias[passed - 1].Stay
+                : TimeSpan.Zero;
     }
 
     /// <summary>Returns the soonest way, and the later ones that have more energy.</summary>
@@ -118,11 +150,12 @@ internal sealed class RestCheck
     /// </summary>
     private Way Divert(Way way, Point point)
     {
-        if (point.Stop is not { Instead: not null } stop || way.At >= _query.Now)
+        if (point.Stop is not { Instead: not null } stop || way.At.Plus(way.Stay) >= _query.Now)
         {
             return way;
         }
 
+        way = way with { At = way.At.Plus(way.Stay), Stay = default };
         Spot old = _sites[stop.Evse].Spot;
         Route[] drives = old == way.Spot ? [] : DrivesBetween(way.Spot, old);
         Route[] possible = [.. drives.Where(each => each.EnergyWh <= way.EnergyWh)];
@@ -161,11 +194,15 @@ internal sealed class RestCheck
         {
             int energyWh = way.EnergyWh - drive.EnergyWh;
             bool isLow = energyWh < point.LeastWh && (drive.EnergyWh > 0 || point.Stop is null);
+            bool staysHere = point.Stop is not null && drive.Duration <= RoutingLimits.StayDriveMax;
+            Timestamp? reported = point.Stop?.Arrival;
             yield return way with
             {
                 Spot = point.Spot,
-                At = way.At.Plus(drive.Duration),
-                Parked = drive.Duration <= RoutingLimits.StayDriveMax ? way.Parked : default,
+                At = reported ?? way.At.Plus(drive.Duration + (staysHere ? default : way.Stay)),
+                Stay = staysHere ? way.Stay : default,
+                Driven = reported is null ? way.Driven + drive.Duration : default,
+                Early = reported is null ? way.Early + ShareOf(drive.Duration) : default,
                 EnergyWh = energyWh,
                 Low = way.Low ?? (isLow
                     ? new(RestProblemKind.LowBattery, point.Index, _car.SocPermille(energyWh))
@@ -188,10 +225,79 @@ internal sealed class RestCheck
 
     private Way? Leave(Way way, Point point, bool moves) => point.Stop switch
     {
-        null => way with { At = way.At.Plus(point.Stay), Parked = point.Stay },
-        { Instead: not null } => ChargeAnew(way, point),
+        null => way with { Stay = point.Stay },
+        _ when point.Index == 0 && _query.EndedAt is { } ended => LeaveUsed(way, point.Stop, ended),
+        _ when point.Index == 0 && _query.IsStarted => ChargeAsReserved(way, point),
+        { Instead: not null } or { IsUnreserved: true } => ChargeAnew(way, point),
+        { Terms: { } terms } => ChargeWithChange(way, point.Stop, point.Index, terms),
         _ => ChargeAsReserved(way, point) ?? (moves ? ChargeAnew(way, point) : null),
     };
+
+    private Way? LeaveUsed(Way way, ReservedStop stop, Timestamp endedAt) =>
+        ReservedOption(stop) is { } option
+            ? Charged(
+                way, stop, stop.Evse, option, stop.Window, endedAt,
+                _car.WhAt(stop.TargetSocPermille)) with
+            {
+                Early = way.Stay,
+            }
+            : null;
+
+    private Way? ChargeWithChange(Way way, ReservedStop stop, int index, ChangeTerms terms)
+    {
+        if (ReservedOption(stop) is not { } reserved)
+        {
+            return null;
+        }
+
+        way = way with { At = Latest(way.At, _query.Now) };
+        int levelWh = Math.Min(_chargeMaxWh, TargetWh(stop) + stop.ExtraWh);
+        if (levelWh <= way.EnergyWh && terms.IsFree && stop.StayUntil is null)
+        {
+            Way passed = Charged(
+                way, stop, stop.Evse, reserved, stop.Window, way.At, way.EnergyWh,
+                StopChange.Cancel);
+            return passed with { At = way.At, Stay = way.Stay };
+        }
+
+        // Only an extension can raise the energy limit of the same reservation.
+        int mostWh = terms.ExtendUntil is null ? way.EnergyWh + stop.LimitWh : int.MaxValue;
+        levelWh = Math.Clamp(levelWh, way.EnergyWh, mostWh);
+        Dictionary<EvseId, StopOption> options = OptionsAt(stop.Evse, _view)
+            .Where(option => option.IsReservable && (option.IsLocked || !reserved.IsLocked))
+            .SelectMany(option => option.Evses, (option, evse) => (evse, option))
+            .Where(each => PriceOf(each.option, each.evse, way.At) is not null).ToDictionary();
+        Approach car = new(
+            way.At, Latest(way.At.Plus(-way.Early), _query.Now), RoutingLimits.SlackKept,
+            SlotFinder.SlackAfter(way.Driven), _query.Trip.WaitMax);
+        StopEvse[] offered = [.. options.OrderBy(each => each.Key != stop.Evse)
+            .Select(each => Describe(each.Value, each.Key))];
+        if (StopChanges.Choose(Describe(reserved, stop.Evse), stop.Window, terms, car, offered)
+            is not { } choice)
+        {
+            return null;
+        }
+
+        bool moves = choice.Change == StopChange.Move;
+        StopOption chosen = moves ? options[choice.Evse.Id] : reserved;
+        bool needsMore = !moves && levelWh - way.EnergyWh > stop.LimitWh;
+        Timestamp from = choice.ChargeUntil.Plus(-choice.Evse.Charging);
+        Way left = Charged(
+            way, stop, choice.Evse.Id, chosen, choice.Window,
+            choice.ChargeUntil, levelWh, needsMore ? StopChange.Extend : choice.Change,
+            moves ? PriceOf(chosen, choice.Evse.Id, from) : null);
+        return choice.IsShort
+            ? left with { Short = way.Short ?? new(RestProblemKind.Late, index) }
+            : left;
+
+        StopEvse Describe(StopOption option, EvseId evse) => new(
+            evse, option.Curve.TimeBetween(way.EnergyWh, levelWh), _view.Busy(evse),
+            option.Tariff == reserved.Tariff && terms.ExtendUntil is not null);
+
+        Money? PriceOf(StopOption option, EvseId evse, Timestamp start) => _view.PriceOf(
+            option, evse, levelWh - way.EnergyWh,
+            new(start, start.Plus(RoutingLimits.PlugIn + Describe(option, evse).Charging)));
+    }
 
     private Way? ChargeAsReserved(Way way, Point point)
     {
@@ -203,8 +309,7 @@ internal sealed class RestCheck
 
         bool isStarted = _query.IsStarted && point.Index == 0;
         Timestamp from = Latest(
-            way.At.Plus(RoutingLimits.PlugIn - way.Parked),
-            stop.Window.From.Plus(RoutingLimits.SlackBefore));
+            way.At.Plus(RoutingLimits.PlugIn), stop.Window.From.Plus(RoutingLimits.SlackBefore));
         from = isStarted ? from : Latest(from, _query.Now);
         int mostWh = Math.Max(way.EnergyWh, Math.Min(_chargeMaxWh, way.EnergyWh + stop.LimitWh));
         int fitsWh = isStarted ? way.EnergyWh : Math.Clamp(TargetWh(stop), way.EnergyWh, mostWh);
@@ -223,9 +328,7 @@ internal sealed class RestCheck
                 : (fitsWh, middleWh - 1);
         }
 
-        Timestamp leaves =
-            Latest(EndOf(fitsWh).Plus(RoutingLimits.PlugOut), stop.StayUntil ?? from);
-        return Charged(way, stop.Evse, option, stop.Window, leaves, fitsWh, null);
+        return Charged(way, stop, stop.Evse, option, stop.Window, EndOf(fitsWh), fitsWh);
 
         Timestamp EndOf(int energyWh) => from.Plus(curve.TimeBetween(way.EnergyWh, energyWh));
     }
@@ -240,21 +343,23 @@ internal sealed class RestCheck
             Math.Max(TargetWh(stop), enoughWh), way.EnergyWh, Math.Max(way.EnergyWh, _chargeMaxWh));
         IEnumerable<Way> ways =
             from option in OptionsAt(stop.Instead ?? stop.Evse, _view)
+            where option.IsReservable || stop.IsUnreserved
             let needed = option.Curve.TimeBetween(way.EnergyWh, levelWh)
             let charging = needed > TimeSpan.Zero ? needed : RoutingLimits.PlugIn
             from evse in option.Evses
             where stop.Instead is null || evse == stop.Instead
             let slot = SlotFinder.Find(
-                way.At.Plus(-way.Parked), charging, way.WindowFrom,
-                _query.Trip.WaitMax + way.Parked, _view.Busy(evse))
+                way.At, charging, way.WindowFrom, _query.Trip.WaitMax + way.Stay, _view.Busy(evse))
             where slot is not null
             let price = _view.PriceOf(
                 option, evse, levelWh - way.EnergyWh,
                 new TimeWindow(slot.Value.ChargeFrom, slot.Value.ChargeUntil))
             where price is not null
             select Charged(
-                way with { WindowFrom = slot.Value.Window.Until }, evse, option, slot.Value.Window,
-                slot.Value.ChargeUntil.Plus(RoutingLimits.PlugOut), levelWh, price);
+                way with { WindowFrom = slot.Value.Window.Until }, stop with { StayUntil = null },
+                evse, option, slot.Value.Window, slot.Value.ChargeUntil, levelWh,
+                stop.IsUnreserved ? StopChange.Keep : StopChange.Move,
+                stop.IsUnreserved ? null : price);
         return ways.MinBy(each => each.At);
     }
 
@@ -274,21 +379,36 @@ internal sealed class RestCheck
     }
 
     private Way Charged(
-        Way way, EvseId evse, StopOption option, TimeWindow window, Timestamp leaves, int levelWh,
-        Money? price)
+        Way way, ReservedStop stop, EvseId evse, StopOption option, TimeWindow window,
+        Timestamp chargeUntil, int levelWh, StopChange change = StopChange.Keep,
+        Money? price = null)
     {
-        // A car that charges during a stay leaves only after it.
-        leaves = Latest(leaves, way.At.Plus(RoutingLimits.PlugOut));
+        Timestamp done = Latest(chargeUntil, way.At.Plus(way.Stay)).Plus(RoutingLimits.PlugOut);
+        Timestamp leaves = Latest(done, stop.StayUntil ?? done);
+        int energyWh = Math.Max(0, levelWh - way.EnergyWh);
+        RestStop made = new(
+            evse, option.Connector, window, _car.SocPermille(way.EnergyWh), leaves,
+            _car.SocPermille(levelWh), energyWh, price)
+        {
+            Change = change,
+            LimitWh = energyWh > stop.LimitWh
+                ? energyWh + _car.WhAt(RoutingLimits.LimitSparePermille)
+                : stop.LimitWh,
+        };
+
+        // A car with more energy than expected may neither wait nor charge for long.
         return way with
         {
             At = leaves,
-            Parked = default,
+            Stay = default,
+            Early = way.Early + leaves.Since(way.At.Plus(way.Stay)),
             EnergyWh = levelWh,
-            Stops = way.Stops.Add(new RestStop(
-                evse, option.Connector, window, _car.SocPermille(way.EnergyWh), leaves,
-                _car.SocPermille(levelWh), levelWh - way.EnergyWh, price)),
+            Stops = way.Stops.Add(made),
         };
     }
+
+    private static TimeSpan ShareOf(TimeSpan drive) => TimeSpan.FromMilliseconds(
+        (long)drive.TotalMilliseconds * RoutingLimits.EarlyPermille / 1000);
 
     /// <summary>Plans round a target down, so it stands for the most that rounds to it.</summary>
     private int TargetWh(ReservedStop stop) => _car.WhAt(stop.TargetSocPermille + 1) - 1;
@@ -314,5 +434,18 @@ internal sealed class RestCheck
     /// <summary>One way to be at a spot. No new window may start before WindowFrom.</summary>
     private sealed record Way(
         Spot Spot, Timestamp At, int EnergyWh, Timestamp WindowFrom,
-        ImmutableArray<RestStop> Stops, RestProblem? Low, TimeSpan Parked = default);
+        ImmutableArray<RestStop> Stops, RestProblem? Low)
+    {
+        /// <summary>A stay that begins at this time. The car can charge during it.</summary>
+        public TimeSpan Stay { get; init; }
+
+        /// <summary>The driving time since the last known time.</summary>
+        public TimeSpan Driven { get; init; }
+
+        /// <summary>How much sooner the car may really be there.</summary>
+        public TimeSpan Early { get; init; }
+
+        /// <summary>The first stop whose window ends before the car has its energy.</summary>
+        public RestProblem? Short { get; init; }
+    }
 }

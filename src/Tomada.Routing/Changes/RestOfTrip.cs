@@ -20,7 +20,17 @@ public sealed record ReservedStop(
     int ViasBefore = 0,
     int ExtraWh = 0,
     Timestamp? StayUntil = null,
-    EvseId? Instead = null);
+    EvseId? Instead = null)
+{
+    /// <summary>When the driver expects to be there. Default: as the drives take.</summary>
+    public Timestamp? Arrival { get; init; }
+
+    /// <summary>Whether the car charges there without a reservation.</summary>
+    public bool IsUnreserved { get; init; }
+
+    /// <summary>How its reservation may change. Default: it is only checked.</summary>
+    public ChangeTerms? Terms { get; init; }
+}
 
 /// <summary>Asks whether a car can still drive a trip.</summary>
 /// <param name="Trip">The journey as it was planned. Its departure can be in the past.</param>
@@ -34,7 +44,10 @@ public sealed record RestQuery(TripQuery Trip, ImmutableArray<ReservedStop> Stop
     /// </summary>
     public bool IsStarted { get; init; }
 
-    /// <summary>Whether a stop that the car reaches too late may move within its site.</summary>
+    /// <summary>When that charging ended, with the first stop's target in the battery.</summary>
+    public Timestamp? EndedAt { get; init; }
+
+    /// <summary>Whether a late stop without terms may move within its site.</summary>
     public bool MayMove { get; init; }
 
     /// <inheritdoc cref="AlternativeQuery.MayHaveBegun"/>
@@ -61,7 +74,14 @@ public sealed record RestStop(
     Timestamp Departure,
     int DepartureSocPermille,
     int EnergyWh,
-    Money? Price);
+    Money? Price)
+{
+    /// <summary>What happens to its reservation.</summary>
+    public StopChange Change { get; init; }
+
+    /// <summary>The energy limit of that reservation after the change.</summary>
+    public int LimitWh { get; init; }
+}
 
 /// <summary>Why a trip cannot be driven as planned.</summary>
 public enum RestProblemKind

@@ -44,7 +44,7 @@ internal static class PlanReader
             stops.Where(stop => stop.Price.Currency == currency).Sum(stop => stop.Price.Amount);
         return new TripPlan(
             [.. legs],
-            [.. stops],
+            [.. stops.Select((_, i) => WithSlack(journey, stops, legs, i))],
             [.. vias],
             journey.Query.Departure,
             new Timestamp(end.TimeMs),
@@ -53,6 +53,20 @@ internal static class PlanReader
             journey.Car.SocPermille(end.EnergyWh),
             drivenWh,
             new Money(total, currency));
+    }
+
+    /// <summary>Lengthens a stop's window for the delay that grows along a trip.</summary>
+    private static PlanStop WithSlack(
+        Journey journey, List<PlanStop> stops, List<RoutePath> legs, int index)
+    {
+        PlanStop stop = stops[index];
+        TimeSpan driven = TimeSpan.FromTicks(legs.Take(index + 1).Sum(leg => leg.Duration.Ticks));
+        Timestamp until = stop.ChargeUntil.Plus(SlotFinder.SlackAfter(driven));
+
+        // The legs of a trip must not overlap.
+        IEnumerable<TimeWindow> busy =
+            journey.View.Busy(stop.Evse).Concat(stops.Skip(index + 1).Select(next => next.Window));
+        return stop with { Window = SlotFinder.Lengthen(stop.Window, until, busy) };
     }
 
     private static PlanVia ViaOf(Journey journey, Label label)

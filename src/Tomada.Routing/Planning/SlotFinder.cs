@@ -20,19 +20,22 @@ internal static class SlotFinder
     /// </param>
     /// <param name="waitMax">Longest wait for others' windows.</param>
     /// <param name="busy">Windows that are taken, in any order.</param>
+    /// <param name="slackAfter">Default: <see cref="RoutingLimits.SlackAfter"/>.</param>
     public static Slot? Find(
         Timestamp arrival,
         TimeSpan charging,
         Timestamp notBefore,
         TimeSpan waitMax,
-        IReadOnlyList<TimeWindow> busy)
+        IReadOnlyList<TimeWindow> busy,
+        TimeSpan? slackAfter = null)
     {
         Timestamp ready = Later(
             arrival.Plus(RoutingLimits.PlugIn), GridUp(notBefore).Plus(RoutingLimits.SlackBefore));
         Timestamp start = ready;
         while (start.Since(ready) <= waitMax)
         {
-            TimeWindow window = WindowOf(start, charging);
+            TimeWindow window =
+                WindowOf(start, charging + (slackAfter ?? RoutingLimits.SlackAfter));
             if (window.Length > RoutingLimits.WindowMax)
             {
                 return null;
@@ -50,6 +53,24 @@ internal static class SlotFinder
         return null;
     }
 
+    /// <summary>Returns the slack after a stop, which grows with the driving before it.</summary>
+    public static TimeSpan SlackAfter(TimeSpan driven) => RoutingLimits.SlackAfter
+        + TimeSpan.FromTicks(Math.Min(
+            driven.Ticks / 1000 * RoutingLimits.SlackGrowthPermille,
+            RoutingLimits.SlackGrowthMax.Ticks));
+
+    /// <summary>Moves a free window's end towards a time, as far as the EVSE is free.</summary>
+    public static TimeWindow Lengthen(
+        TimeWindow window, Timestamp until, IEnumerable<TimeWindow> busy)
+    {
+        Timestamp end = busy.Where(taken => taken.Until > window.Until)
+            .Select(taken => GridDown(taken.From))
+            .Append(GridUp(until))
+            .Append(window.From.Plus(RoutingLimits.WindowMax))
+            .Min();
+        return window with { Until = Later(window.Until, end) };
+    }
+
     /// <summary>The next instant of the grid that is not before the time.</summary>
     internal static Timestamp GridUp(Timestamp time) =>
         GridDown(new Timestamp(time.UnixMs + GridMs - 1));
@@ -58,9 +79,8 @@ internal static class SlotFinder
 
     private static Timestamp GridDown(Timestamp time) => new(time.UnixMs - (time.UnixMs % GridMs));
 
-    private static TimeWindow WindowOf(Timestamp start, TimeSpan charging) => new(
-        GridDown(start.Plus(-RoutingLimits.SlackBefore)),
-        GridUp(start.Plus(charging).Plus(RoutingLimits.SlackAfter)));
+    private static TimeWindow WindowOf(Timestamp start, TimeSpan length) =>
+        new(GridDown(start.Plus(-RoutingLimits.SlackBefore)), GridUp(start.Plus(length)));
 
     private static Timestamp? EndOfOverlaps(TimeWindow window, IReadOnlyList<TimeWindow> busy)
     {

@@ -223,11 +223,15 @@ internal static class Samples
         One(
             new CheckReply(
                 [new CheckedStopBody(Evse, Window, 70, Time, 680, 20_000, Price)], Time, 120,
-                new CheckProblemBody(CheckProblem.LowBattery, 0, 70)),
+                new CheckProblemBody(CheckProblem.LowBattery, 0, 70),
+                [new(Leg, StopAction.Move, Price, new(Evse, Window, 20_000), Price, Price)]),
             $$"""{"stops":[{"evse":"br-bbb/dc-1","window":{{W}},"arrivalSocPermille":70"""
             + $$""","departure":{{T}},"departureSocPermille":680,"energyWh":20000"""
             + $$""","price":{{M}}}],"arrival":{{T}},"arrivalSocPermille":120"""
-            + ""","problem":{"reason":"LOW_BATTERY","stop":0,"socPermille":70}}""",
+            + ""","problem":{"reason":"LOW_BATTERY","stop":0,"socPermille":70}"""
+            + $$""","changes":[{"leg":"{{A}}/2","action":"MOVE","fee":{{M}}"""
+            + $$""","to":{"evse":"br-bbb/dc-1","window":{{W}},"energyWh":20000},"priceCap":{{M}}"""
+            + $$""","noShowFee":{{M}}}]}""",
             seen);
         One(new LateRequest([Leg], Time), $$"""{"legs":["{{A}}/2"],"arrival":{{T}}}""", seen);
         One(

@@ -58,8 +58,7 @@ internal static class Quotes
         Evse evse = state.Evses[request.Evse];
         Connector connector = ConnectorOf(evse.Published, request);
         Digest tariff = state.TariffHashes[connector.Tariff ?? evse.Published.Tariff];
-        TimeSpan needed = ChargingNow.TimeFor(
-            new ChargeRequest(request.Evse, request.EnergyWh, request.Connector), evse);
+        TimeSpan needed = ChargingNow.TimeFor(request.EnergyWh, request.Connector, evse);
         long gridMs = state.Rules.GridMs;
         long lengthMs = Math.Min(
             ((long)needed.TotalMilliseconds + gridMs - 1) / gridMs * gridMs,

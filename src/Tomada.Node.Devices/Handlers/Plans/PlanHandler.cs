@@ -79,12 +79,13 @@ internal sealed partial class PlanHandler(
 
     /// <summary>Begins to check the rest of a trip. Returns the rejection, or null.</summary>
     public Reply? TryCheck(
-        MessageId re, CheckRequest request, RetailPlan? retail, Func<Reply, Task> answer,
-        CancellationToken ct) =>
+        MessageId re, CheckRequest request, ImmutableDictionary<LegId, PinnedPlan?> own,
+        RetailPlan? retail, Func<Reply, Task> answer, CancellationToken ct) =>
         TryRun(
             re, request.Plan, retail,
-            (planning, world) => RunApart(() => planning.Check(re, request, world), ct), answer,
-            null);
+            (planning, world) =>
+                RunApart(() => planning.Check(re, request, world with { OwnLegs = own }), ct),
+            answer, null);
 
     private static void ThrowIfEnded(Func<bool>? hasLeft, CancellationToken ct)
     {

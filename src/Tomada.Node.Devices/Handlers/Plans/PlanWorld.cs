@@ -40,6 +40,9 @@ public sealed record PlanWorld(
     /// <summary>What the driver's eMSP pays ad hoc; null if no eMSP is known.</summary>
     public SessionsConfig? AdHocLimits { get; init; }
 
+    /// <summary>The asking car's legs that its request names, with their retail plans.</summary>
+    public ImmutableDictionary<LegId, PinnedPlan?> OwnLegs { get; init; } = [];
+
     /// <summary>The planner's view of it.</summary>
     public PlannerView View()
     {

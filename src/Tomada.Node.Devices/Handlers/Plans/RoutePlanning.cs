@@ -108,7 +108,7 @@ public sealed class RoutePlanning
             out PlanResult.InvalidQuery? invalid);
         return rest is null
             ? Reject(re, invalid!)
-            : Reply.Done(re, CheckBodies.Of(rest, world.State));
+            : Reply.Done(re, CheckBodies.Of(request, rest, world));
     }
 
     /// <summary>Plans a query within a budget, by default a whole one.</summary>

@@ -43,7 +43,7 @@ internal static class ChargingNow
         // The block that takes the proposal comes a moment later, perhaps in the next step.
         Timestamp from = Floor(now.Plus(HandlerLimits.SoonDecided * state.Clock.Factor), gridMs);
         Timestamp until = Earliest(
-            Ceiling(from.Plus(TimeFor(request, evse)), gridMs),
+            Ceiling(from.Plus(TimeFor(request.EnergyWh, request.Connector, evse)), gridMs),
             Floor(from.Plus(HandlerLimits.NowAtMost), gridMs),
             FreeUntil(state, evse, now, from));
         if (until <= from || until < now.Plus(HandlerLimits.NowAtLeast))
@@ -75,13 +75,12 @@ internal static class ChargingNow
     /// A car draws less than the plug gives, above all towards its end. Who does not name his plug
     /// may stand at the slowest.
     /// </summary>
-    public static TimeSpan TimeFor(ChargeRequest request, Evse evse)
+    public static TimeSpan TimeFor(long energyWh, int? connector, Evse evse)
     {
         ImmutableArray<Connector> plugs = evse.Published.Connectors;
-        long powerW = (plugs.FirstOrDefault(each => each.Number == request.Connector)
+        long powerW = (plugs.FirstOrDefault(each => each.Number == connector)
             ?? plugs.MinBy(each => each.MaxPowerW)!).MaxPowerW;
-        return TimeSpan.FromMilliseconds(
-            (request.EnergyWh * 3_600_000 / powerW * 3 / 2) + HandlingMs, 0);
+        return TimeSpan.FromMilliseconds((energyWh * 3_600_000 / powerW * 3 / 2) + HandlingMs, 0);
     }
 
     /// <summary>The start of the first booking that ends after a time.</summary>
@@ -109,7 +108,7 @@ internal static class ChargingNow
             ? $"{evse} is reserved until {taken.Window.Until}"
             : $"the location of {evse} is closed or about to close";
 
-    private static Timestamp Floor(Timestamp at, long gridMs) =>
+    public static Timestamp Floor(Timestamp at, long gridMs) =>
         new(at.UnixMs - (at.UnixMs % gridMs));
 
     public static Timestamp Ceiling(Timestamp at, long gridMs) =>

@@ -59,25 +59,34 @@ internal static class Extending
         && state.Evses[leg.Request.Evse].IsOffered(now)
         && Vouchers.TariffOf(state, leg.Request.Evse, leg.Request.Connector) == leg.Request.Tariff;
 
+    /// <summary>Returns the latest end that the ledger would give a leg now, or null.</summary>
+    public static Timestamp? FindLatestEnd(LedgerState state, Timestamp now, Trip trip, Leg leg)
+    {
+        if (!IsPossible(state, now, leg))
+        {
+            return null;
+        }
+
+        TimeWindow window = leg.Request.Window;
+        return trip.Legs.Skip(leg.Number).Where(TripCosts.IsOpen)
+            .Select(next => next.Request.Window.From)
+            .Append(ChargingNow.FreeUntil(state, state.Evses[leg.Request.Evse], now, window.Until))
+            .Append(ChargingNow.Floor(
+                new(window.From.UnixMs + state.Rules.WindowMaxMs), state.Rules.GridMs))
+            .Min();
+    }
+
     /// <summary>Longer stays that the ledger would give now, the shortest first.</summary>
     public static ImmutableArray<MoreBody> Offers(
         LedgerState state, Timestamp now, Trip trip, Leg leg)
     {
-        if (!IsPossible(state, now, leg))
-        {
-            return [];
-        }
-
         LegRequest before = leg.Request;
-        Evse evse = state.Evses[before.Evse];
-        Timestamp latest = ChargingNow.FreeUntil(state, evse, now, before.Window.Until);
-        Leg? next = trip.Legs.FirstOrDefault(each => each.Number > leg.Number);
+        Timestamp? latest = FindLatestEnd(state, now, trip, leg);
         return
         [
             .. (from more in HandlerLimits.MoreOffered
                let until = before.Window.Until.Plus(more)
-               where until.UnixMs - before.Window.From.UnixMs <= state.Rules.WindowMaxMs
-               where until <= latest && (next is null || until <= next.Request.Window.From)
+               where until <= latest
                let longer = Make(state, new LegId(trip.Id, leg.Number), leg, until, null)
                where longer is not null
                select new MoreBody(

@@ -21,6 +21,22 @@ internal static class TripCosts
     public static Money? FeeOf(LedgerState state, Leg leg, PinnedPlan? plan, Money? list) =>
         list is { } fee ? plan?.At(state, leg)?.Fee(leg.Request, fee).Total ?? fee : null;
 
+    /// <summary>Prices a leg with the same code that prices its reservation.</summary>
+    public static LegTermsBody Preview(
+        LedgerState state, CompanyId home, LegBody asked, RetailPlan? plan)
+    {
+        Leg leg = new(
+            1, ReservationMaking.Pin(state, asked, new byte[Digest.Size]), LegState.Held, 0);
+        Trip trip = new(default, home, default, TripState.Confirmed, state.Time, state.Time, [leg]);
+        PinnedPlan? pinned = ReservationMaking.PinPlan(state, new([asked]), plan);
+        return new LegTermsBody(
+            leg.Request.Tariff,
+            CapOf(state, leg, pinned),
+            FeeOf(state, leg, pinned, NoShowRules.CostOf(state, trip, leg, null))!.Value,
+            new Timestamp(asked.Window.From.UnixMs - state.Rules.LeadMs),
+            Plan: pinned?.Version);
+    }
+
     public static bool IsOpen(Leg leg) => leg.State is LegState.Waiting or LegState.Held
         or LegState.Accepted or LegState.Confirmed or LegState.Charging;
 

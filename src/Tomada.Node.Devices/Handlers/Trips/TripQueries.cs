@@ -5,6 +5,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers.Conflicts;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
@@ -21,52 +22,51 @@ internal sealed class TripQueries(
         return ReservationMaking.Reject(id, state, new ReserveRequest(request.Legs), plan)
             ?? request.Legs.Select(leg => RejectWindow(id, state, leg.Window))
                 .FirstOrDefault(rejection => rejection is not null)
-            ?? Reply.Done(id, new PreviewReply([.. request.Legs.Select(TermsOf)]));
-
-        LegTermsBody TermsOf(LegBody asked)
-        {
-            Leg leg = new(
-                1, ReservationMaking.Pin(state, asked, new byte[Digest.Size]), LegState.Held, 0);
-            Trip trip = new(
-                default, ledger.Self, default, TripState.Confirmed, state.Time, state.Time, [leg]);
-            PinnedPlan? pinned = ReservationMaking.PinPlan(state, new([asked]), plan);
-            return new LegTermsBody(
-                leg.Request.Tariff,
-                TripCosts.CapOf(state, leg, pinned),
-                TripCosts.FeeOf(state, leg, pinned, NoShowRules.CostOf(state, trip, leg, null))!
-                    .Value,
-                new Timestamp(asked.Window.From.UnixMs - state.Rules.LeadMs),
-                Estimate(state, asked, plan),
-                TakenUntil(state, asked),
-                pinned?.Version);
-        }
+            ?? Reply.Done(id, new PreviewReply([.. request.Legs.Select(leg =>
+                TripCosts.Preview(state, ledger.Self, leg, plan) with
+                {
+                    Estimate = Estimate(state, leg, plan),
+                    TakenUntil = TakenUntil(state, leg),
+                })]));
     }
 
-    /// <summary>Finds later times for a car's own legs, and what the change costs.</summary>
+    /// <summary>Finds the changes for a car's own legs after a delay, and their costs.</summary>
     public Reply Postpone(MessageId id, DeviceAddress car, LateRequest request)
     {
-        LedgerState state = ledger.State();
-        List<HeldStop> stops = [];
-        foreach (LegId each in request.Legs.Distinct())
+        if (FindOwn(id, car, "legs", request.Legs, out var plans) is { } rejection)
+        {
+            return rejection;
+        }
+
+        PlanWorld world = new(
+            ledger.State(), ledger.Now(), ledger.Self,
+            ImmutableSortedDictionary<EvseId, EvseStatus>.Empty)
+        {
+            Retail = planOf?.Invoke(car),
+            OwnLegs = plans,
+        };
+        return ReportedDelay.Answer(id, request, world);
+    }
+
+    /// <summary>Finds the retail plans of legs. Returns a rejection if one is another car's.
+    /// </summary>
+    public Reply? FindOwn(
+        MessageId id, DeviceAddress car, string field, IEnumerable<LegId> legs,
+        out ImmutableDictionary<LegId, PinnedPlan?> plans)
+    {
+        plans = [];
+        foreach (LegId each in legs)
         {
             if (store.FindReservation(each.Trip) is not { } kept || kept.Device != car.User)
             {
                 return Reply.Refused(
-                    id, ReplyCode.NotFound, $"body.legs: {each} does not belong to this car");
+                    id, ReplyCode.NotFound, $"body.{field}: {each} does not belong to this car");
             }
 
-            if (state.FindLeg(each) is not
-                { State: LegState.Confirmed, GivenUpAt: null, ReplacedBy: null } leg)
-            {
-                return Reply.Refused(
-                    id, ReplyCode.Conflict, $"body.legs: {each} is not reserved; leave it out");
-            }
-
-            stops.Add(new(state.Trips[each.Trip], leg, ReservationMaking.DecodePlan(kept)));
+            plans = plans.SetItem(each, ReservationMaking.DecodePlan(kept));
         }
 
-        return new LateStops(state, ledger.Now(), planOf?.Invoke(car))
-            .Postpone(id, stops, request.Arrival, request.StayMs);
+        return null;
     }
 
     /// <summary>Returns a trip with its codes, but only to the car that reserved it.</summary>
