@@ -10,13 +10,9 @@
   import Lazy from '../shared/ui/Lazy.svelte';
   import Shell from '../shared/ui/Shell.svelte';
   import { company } from './account/company.svelte';
-  import SignIn from './account/SignIn.svelte';
-  import { t as signIn } from './account/signIn.texts';
   import { t } from './app.texts';
   import ActiveCharge from './charge/ActiveCharge.svelte';
-  import ChargePoint from './charge/ChargePoint.svelte';
   import { idOf } from './charge/contract';
-  import Location from './charge/Location.svelte';
   import Nearby from './charge/Nearby.svelte';
   import { sessions } from './charge/sessions.svelte';
   import { driver } from './driver.svelte';
@@ -88,7 +84,10 @@
     ? $t('demo', { time: $when(driver.now($wallMs), 'hour'), factor: driver.clock.factor })
     : '');
 
+  const signIn = () => import('./account/SignIn.svelte');
   const plan = () => import('./plan/Plan.svelte');
+  const location = () => import('./charge/Location.svelte');
+  const charger = () => import('./charge/ChargePoint.svelte');
   const scan = () => import('./charge/Scan.svelte');
   const account = () => import('./account/Account.svelte');
   const receipts = () => import('./account/Receipts.svelte');
@@ -100,22 +99,24 @@
 <Shell
   name={company.name}
   {subtitle}
-  title={isSignedIn ? $t(`tab.${tab}`) : $signIn(view === 'charge' && id ? 'scanned' : 'title')}
+  title={isSignedIn ? $t(`tab.${tab}`) : $t(view === 'charge' && id ? 'scanned' : 'signIn')}
   {nav}
   layout="bottom"
   {fill}
   languages={!isSignedIn || page === 'account'}
 >
   {#if !isSignedIn}
-    {#key $address}<SignIn />{/key}
+    <Lazy script={signIn}>{#snippet children(Page)}{#key $address}<Page />{/key}{/snippet}</Lazy>
   {:else}
     <div class="notices" class:fill><Connection /><Requests /></div>
     {#if page === 'map'}<Nearby />
     {:else if page === 'charging'}<ActiveCharge />
     {:else if page === 'trip' && active}{#key active.trip.id}<Trip journey={active} />{/key}
     {:else if page === 'trips'}<TripPage {id} />
-    {:else if page === 'location'}<Location {id} />
-    {:else if page === 'charge' && id}<ChargePoint evse={id} />
+    {:else if page === 'location'}
+      <Lazy script={location}>{#snippet children(Page)}<Page {id} />{/snippet}</Lazy>
+    {:else if page === 'charge' && id}
+      <Lazy script={charger}>{#snippet children(Page)}<Page evse={id} />{/snippet}</Lazy>
     {:else if page === 'charge' || page === 'scan'}
       <Lazy script={scan}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
     {:else if page === 'activity'}<Activity {journeys} />

@@ -7,6 +7,8 @@ export const t = texts({
   'tab.plan': ['Plan', 'Planejar'],
   'tab.activity': ['Activity', 'Atividade'],
   'tab.account': ['Account', 'Conta'],
+  signIn: ['Sign in', 'Entrar'],
+  scanned: ['Charge here', 'Recarregue aqui'],
   demo: ['Demo clock {time} ({factor}×)', 'Hora simulada {time} ({factor}×)'],
   connecting: ['Connecting…', 'Conectando…'],
   'link.away': [

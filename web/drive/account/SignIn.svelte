@@ -7,6 +7,7 @@
   import { errorText, isUnreachable } from '../../shared/ui/errors';
   import Lazy from '../../shared/ui/Lazy.svelte';
   import { t as ui } from '../../shared/ui/texts';
+  import { t as app } from '../app.texts';
   import { driver } from '../driver.svelte';
   import { connect } from '../wire';
   import { call } from './api';
@@ -88,7 +89,7 @@
 <div class="stack page">
   <div class="hero">
     <span class="mark"><Zap aria-hidden="true" /></span>
-    <h1 tabindex="-1">{$t(scanned === '' ? 'title' : 'scanned')}</h1>
+    <h1 tabindex="-1">{$app(scanned === '' ? 'signIn' : 'scanned')}</h1>
     {#if scanned === ''}<p class="soft">{$t('pitch', names)}</p>{/if}
   </div>
   {#if isWorking || (!hasTried && current !== undefined && current === link?.car)}
@@ -121,7 +122,7 @@
         <input autocomplete="one-time-code" autocapitalize="off" spellcheck="false"
           bind:value={entered} />
       </label>
-      <button class="button primary large">{$t('title')}</button>
+      <button class="button primary large">{$app('signIn')}</button>
     </form>
     <ul class="card rows">
       <li><strong>{$t('link')}</strong><p class="soft">{$t('link.how', names)}</p></li>

@@ -1,12 +1,10 @@
 import { texts } from '../../shared/texts';
 
 export const t = texts({
-  title: ['Sign in', 'Entrar'],
   pitch: [
     'Find a charger, reserve it and charge with {company}.',
     'Encontre um carregador, reserve e recarregue com {company}.',
   ],
-  scanned: ['Charge here', 'Recarregue aqui'],
   contractPrice: ['Price for drivers with a contract:', 'Preço para motoristas com contrato:'],
   charger: ['Charger {label}', 'Carregador {label}'],
   guest: ['Pay without an account', 'Pagar sem conta'],
