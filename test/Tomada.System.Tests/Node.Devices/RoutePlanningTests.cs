@@ -149,7 +149,8 @@ public sealed class RoutePlanningTests : IDisposable
     [Fact]
     public void Drives_between_sites_are_found_once_however_offers_change()
     {
-        TripQuery query = Query;
+        // At a higher speed, the advice to drive more slowly would need drives of its own.
+        TripQuery query = Query with { SpeedMaxKmh = RoutingLimits.AdvisedSpeedMinKmh };
         Plan(query);
         for (int i = 0; i < 5; i++)
         {

@@ -161,6 +161,39 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
     }
 
     [Fact]
+    public async Task A_long_plan_holds_up_no_other_and_ends_when_its_client_leaves()
+    {
+        using TempDirectory directory = new();
+        await using LoneNode member = new(directory.Path);
+        member.Start(long.MaxValue);
+        TaskCompletionSource<CancellationToken> first =
+            new(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using PublicApiHost api = await member.ServeAsync(new()
+        {
+            Plan = (_, ct) =>
+            {
+                if (first.TrySetResult(ct))
+                {
+                    ct.WaitHandle.WaitOne();
+                }
+
+                return Reply.Refused(new(Guid.CreateVersion7()), ReplyCode.NotFound, "no road");
+            },
+        });
+        Uri node = new($"http://{api.Endpoint}");
+        string journey = Journey.Replace("\"DEPARTURE\"", "null", StringComparison.Ordinal);
+        using StringContent body = new(journey);
+        using CancellationTokenSource leaves = new();
+        Task slow = s_http.PostAsync(new Uri(node, "/v1/plans"), body, leaves.Token);
+        CancellationToken search = await first.Task.WaitAsync(Stop);
+
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, (await PlanAsync(node, journey)).Status);
+        await leaves.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => slow);
+        await Eventually.UntilAsync(() => search.IsCancellationRequested);
+    }
+
+    [Fact]
     public async Task It_restarts_without_its_source_and_repairs_a_damaged_block()
     {
         FollowerOptions options = new(members.NewDirectory(), [members.A.Url]);

@@ -61,8 +61,8 @@ public sealed class FilePlanTests : IDisposable
         2, _stations.Priced(StationFolder.Tariff(listed, 2)).EachEvse(Names(named)));
 
     [Theory]
-    [InlineData(Noon, "08:00", "18:00", true)]
-    [InlineData(Evening, "08:00", "18:00", false)]
+    [InlineData(Noon, "08:00", "20:00", true)]
+    [InlineData(Evening, "08:00", "20:00", false)]
     [InlineData(Evening, "18:00", "06:00", true)]
     [InlineData(Evening, "00:00", "23:59", true)]
     [InlineData(Evening, "00:00", "24:00", true)]
