@@ -2,7 +2,6 @@ using System.Diagnostics.CodeAnalysis;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Common;
-using Tomada.Primitives;
 using Tomada.Routing;
 using static System.Diagnostics.CodeAnalysis.DynamicallyAccessedMemberTypes;
 
