@@ -42,7 +42,7 @@
         })}
         · <a href="#/receipts/{stop.leg}">{$t('receipt')}</a>
       </p>
-    {:else if stop.visit?.ended}
+    {:else if stop.visit?.ended && stop.visit.sessions.at(-1) !== stop.leg}
       <p>
         {energy(stop.visit.energyWh, $language)}
         · <a href="#/receipts/{stop.visit.sessions.at(-1)}">{$t('receipt')}</a>
