@@ -1,3 +1,4 @@
+using System.Text;
 using Tomada.DeviceApi;
 using Tomada.DeviceApi.Contract;
 using Tomada.Devices;
@@ -32,15 +33,23 @@ public sealed class RequestSampleTests
         CancellationToken stop = TestContext.Current.CancellationToken;
         RequestOp op = Enum.Parse<RequestOp>(file["request-".Length..^".json".Length], true);
         DeviceMessage message = DeviceContract.Of(new UpTopic.Request(op));
-        byte[] payload = File.ReadAllBytes(Path.Combine(Folder, file));
-        Assert.True(Envelope.TryDecode(payload, out Envelope? sample, out string? why), why);
-        object? body = message.Read(sample, out why);
-        Assert.True(body is not null, why);
-
         EvseId evse = EvseId.Parse("br-bbb/dc-1");
         await using TripWorld world =
             await TripWorld.StartAsync(other: evse.Company, withRoads: true);
-        world.Ledger.Offer(evse, null, world.Ledger.Now().Plus(TimeSpan.FromDays(1)));
+
+        // The EVSE's company has no node here, so a reservation of it would wait for an answer.
+        if (op != RequestOp.Reserve)
+        {
+            world.Ledger.Offer(evse, null, world.Ledger.Now().Plus(TimeSpan.FromDays(3)));
+        }
+
+        // No fixed date stays in the future, so this is the one thing that a sender must change.
+        string tomorrow = world.Ledger.Now().Plus(TimeSpan.FromDays(1)).ToString()[..10];
+        byte[] payload = Encoding.UTF8.GetBytes(File.ReadAllText(Path.Combine(Folder, file))
+            .Replace("2026-11-23", tomorrow, StringComparison.Ordinal));
+        Assert.True(Envelope.TryDecode(payload, out Envelope? sample, out string? why), why);
+        object? body = message.Read(sample, out why);
+        Assert.True(body is not null, why);
         foreach (DeviceKind kind in message.Kinds)
         {
             DeviceLink link = world.AddDevice(kind);
