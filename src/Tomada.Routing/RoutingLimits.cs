@@ -193,6 +193,9 @@ public static class RoutingLimits
     /// <summary>Slack after charging below which the check of a trip extends a window.</summary>
     public static TimeSpan SlackKept { get; } = TimeSpan.FromMinutes(10);
 
+    /// <summary>Charging time that must be left in a window, or the car has missed it.</summary>
+    public static TimeSpan ChargeMin { get; } = TimeSpan.FromMinutes(1);
+
     /// <summary>Longest wait for the new window of a stop that the car has missed.</summary>
     public static TimeSpan MoveWaitMax { get; } = TimeSpan.FromHours(12);
 

@@ -92,7 +92,7 @@ internal sealed class RestCheck
         [
             new(
                 _query.IsStarted ? _points[0].Spot : _ends[0],
-                _query.IsStarted ? _query.Stops[0].Window.From : trip.Departure,
+                _query.IsStarted ? FindStart() : trip.Departure,
                 (int)((long)_car.BatteryWh * trip.StartSocPermille / 1000), windowFrom, [], null)
             {
                 Stay = FindFirstStay(),
@@ -118,6 +118,10 @@ internal sealed class RestCheck
         return new RestOfTrip(
             end.Stops, end.At, _car.SocPermille(end.EnergyWh), end.Low ?? end.Short);
     }
+
+    /// <summary>Estimates when the first stop began. The car may have come early.</summary>
+    private Timestamp FindStart() =>
+        new[] { _query.Stops[0].Window.From, _query.EndedAt ?? _query.Now }.Min();
 
     /// <summary>Returns the stay during which the car charges at a started first stop.</summary>
     private TimeSpan FindFirstStay()
@@ -272,6 +276,7 @@ internal sealed class RestCheck
             SlotFinder.SlackAfter(way.Driven), _query.Trip.WaitMax);
         StopEvse[] offered = [.. options.OrderBy(each => each.Key != stop.Evse)
             .Select(each => Describe(each.Value, each.Key))];
+        terms = StopChanges.Limit(terms, stop.Window, ListChanged(way, stop.Evse));
         if (StopChanges.Choose(Describe(reserved, stop.Evse), stop.Window, terms, car, offered)
             is not { } choice)
         {
@@ -291,13 +296,19 @@ internal sealed class RestCheck
             : left;
 
         StopEvse Describe(StopOption option, EvseId evse) => new(
-            evse, option.Curve.TimeBetween(way.EnergyWh, levelWh), _view.Busy(evse),
+            evse, option.Curve.TimeBetween(way.EnergyWh, levelWh),
+            [.. _view.Busy(evse), .. ListChanged(way, evse)],
             option.Tariff == reserved.Tariff && terms.ExtendUntil is not null);
 
         Money? PriceOf(StopOption option, EvseId evse, Timestamp start) => _view.PriceOf(
             option, evse, levelWh - way.EnergyWh,
             new(start, start.Plus(RoutingLimits.PlugIn + Describe(option, evse).Charging)));
     }
+
+    /// <summary>Lists the new windows of the stops so far, which the calendar lacks.</summary>
+    private static IEnumerable<TimeWindow> ListChanged(Way way, EvseId evse) => way.Stops
+        .Where(each => each.Evse == evse && each.Change is StopChange.Extend or StopChange.Move)
+        .Select(each => each.Window);
 
     private Way? ChargeAsReserved(Way way, Point point)
     {
@@ -310,7 +321,7 @@ internal sealed class RestCheck
         bool isStarted = _query.IsStarted && point.Index == 0;
         Timestamp from = Latest(
             way.At.Plus(RoutingLimits.PlugIn), stop.Window.From.Plus(RoutingLimits.SlackBefore));
-        from = isStarted ? from : Latest(from, _query.Now);
+        from = isStarted ? new[] { from, _query.Now }.Min() : Latest(from, _query.Now);
         int mostWh = Math.Max(way.EnergyWh, Math.Min(_chargeMaxWh, way.EnergyWh + stop.LimitWh));
         int fitsWh = isStarted ? way.EnergyWh : Math.Clamp(TargetWh(stop), way.EnergyWh, mostWh);
         if (!isStarted && EndOf(fitsWh) > stop.Window.Until)
@@ -338,7 +349,9 @@ internal sealed class RestCheck
     {
         ReservedStop stop = point.Stop!;
         int marginWh = _car.WhAt(RoutingLimits.MarginPermille);
-        int enoughWh = Math.Max(NeededAfter(point), way.EnergyWh) + marginWh;
+        int enoughWh = stop is { IsUnreserved: true, Instead: null }
+            ? 0
+            : Math.Max(NeededAfter(point), way.EnergyWh) + marginWh;
         int levelWh = Math.Clamp(
             Math.Max(TargetWh(stop), enoughWh), way.EnergyWh, Math.Max(way.EnergyWh, _chargeMaxWh));
         IEnumerable<Way> ways =

@@ -110,14 +110,26 @@ public static class StopChanges
         }
 
         StopChoice? later = moves.FirstOrDefault();
-        if (car.Earliest.Plus(RoutingLimits.PlugIn) < window.Until)
+        if (car.Earliest.Plus(RoutingLimits.PlugIn + RoutingLimits.ChargeMin) <= window.Until)
         {
-            return Interrupt(longest, start, later);
+            // A window that ends shortly before another's would leave no time for an ad hoc start.
+            bool reachesNext = own.Busy.Any(taken => taken.From == until);
+            return Interrupt(reachesNext ? longest : kept, start, later);
         }
 
         bool waitsTooLong = later?.Window.From.Since(ready) > car.WaitMax;
         return waitsTooLong ? later! with { IsShort = true } : later;
     }
+
+    /// <summary>Ends an extension before the new windows of earlier stops at the same EVSE.
+    /// </summary>
+    public static ChangeTerms Limit(
+        ChangeTerms terms, TimeWindow window, IEnumerable<TimeWindow> earlier) =>
+        terms.ExtendUntil is not { } until ? terms : terms with
+        {
+            ExtendUntil = earlier.Where(each => each.Until > window.Until)
+                .Select(each => each.From).Append(until).Min(),
+        };
 
     /// <summary>Lists the first free window at each EVSE, by the end of the charging.</summary>
     public static StopChoice[] ListMoves(

@@ -96,6 +96,12 @@ public class TripQueryTests
 
         Assert.Equal(ReplyCode.NotFound, (await TripAsync(world, leg.Trip)).Code);
         Assert.Equal(ReplyCode.NotFound, (await LateAsync(world, leg, world.Slot(9).From)).Code);
+
+        CheckRequest check = new(
+            new("here", "there", 900, JsonElement.Parse("\"mg4-64\"")),
+            [new(TripWorld.Evse, world.Slot(2), 5_000, 800, Leg: leg)]);
+        Reply checkedOther = await world.Car.QueryAsync(RequestOp.Check, check, Stop);
+        Assert.Equal(ReplyCode.NotFound, checkedOther.Code);
     }
 
     [Fact]

@@ -130,6 +130,94 @@ public class RestCheckTests
             Check(DemoRegion.Planner, query, plan).Problem);
     }
 
+    [Fact]
+    public void Every_window_allows_for_a_driver_who_is_a_tenth_slower() => s_highway.Sample(
+        highway =>
+        {
+            World world = highway.World;
+            PlanResult result = world.Planner().Plan(world.Query, Worlds.AllFree, Worlds.PriceOf);
+            TripPlan? plan = (result as PlanResult.Found)?.Best;
+            TimeSpan delay = TimeSpan.Zero;
+            foreach ((int i, PlanStop stop) in (plan?.Stops ?? []).Index())
+            {
+                delay += plan!.Legs[i].Duration / 10;
+                Timestamp? next = plan.Stops.ElementAtOrDefault(i + 1)?.Window.From;
+                Assert.False(stop.Window.Until > next);
+                Assert.True(stop.Window.Until == next
+                    || stop.Window.Until.Since(stop.ChargeUntil).TotalMinutes
+                        >= delay.TotalMinutes + 19.9);
+            }
+        },
+        iter: 60);
+
+    [Theory]
+    [InlineData(10, StopChange.Keep)]
+    [InlineData(40, StopChange.Extend)]
+    [InlineData(240, StopChange.Move)]
+    public void A_reported_delay_costs_no_more_than_its_own_minutes(int minutes, StopChange change)
+    {
+        TripPlan plan = DemoRegion.Best(DemoRegion.Query);
+        TimeSpan delay = TimeSpan.FromMinutes(minutes);
+        ImmutableArray<ReservedStop> held = Changeable(plan);
+        held = held.SetItem(0, held[0] with { Arrival = plan.Stops[0].Arrival.Plus(delay) });
+
+        RestOfTrip rest =
+            Check(DemoRegion.Planner, new(DemoRegion.Query, held, DemoRegion.Departure), plan);
+
+        Assert.Equal((null, change), (rest.Problem, rest.Stops[0].Change));
+        Assert.InRange(rest.Arrival!.Value.Since(plan.Arrival.Plus(delay)).TotalMinutes, -1, 1);
+        Assert.All(rest.Stops, stop => Assert.True(stop.Departure < stop.Window.Until));
+    }
+
+    [Theory]
+    [InlineData(0, StopChange.Cancel)]
+    [InlineData(-200, StopChange.Keep)]
+    public void A_stop_that_was_used_early_is_canceled_unless_the_car_lacks_energy(
+        int morePermille, StopChange change)
+    {
+        TripPlan plan = DemoRegion.Best(DemoRegion.Query);
+        Timestamp ended = plan.Stops[0].Window.From.Plus(TimeSpan.FromMinutes(-30));
+        ImmutableArray<ReservedStop> held = Changeable(plan);
+        held = held.SetItem(
+            0, held[0] with { TargetSocPermille = held[0].TargetSocPermille + morePermille });
+        RestQuery query = new(DemoRegion.Query, held, ended) { IsStarted = true, EndedAt = ended };
+
+        RestOfTrip rest = Check(DemoRegion.Planner, query, plan);
+
+        Assert.Equal(change, rest.Stops[0].Change);
+        Assert.Equal(ended.Plus(RoutingLimits.PlugOut), rest.Stops[0].Departure);
+        Assert.All(rest.Stops.Skip(1), stop => Assert.Equal(StopChange.Keep, stop.Change));
+    }
+
+    [Fact]
+    public void A_stop_is_canceled_if_it_is_needless_and_extended_if_its_limit_is_too_low()
+    {
+        TripPlan plan = DemoRegion.Best(DemoRegion.Query);
+        ReservedStop first = Changeable(plan)[0];
+        ReservedStop needless = first with { TargetSocPermille = 0 };
+
+        Assert.Equal(StopChange.Cancel, Follow(needless).Change);
+        Assert.Equal(
+            StopChange.Keep,
+            Follow(needless with { Terms = first.Terms! with { IsFree = false } }).Change);
+        RestStop raised = Follow(first with { LimitWh = 1_000 });
+        Assert.Equal((StopChange.Extend, first.Window), (raised.Change, raised.Window));
+        Assert.True(raised.LimitWh > plan.Stops[0].EnergyWh);
+
+        RestStop Follow(ReservedStop stop) => Check(
+            DemoRegion.Planner, new(DemoRegion.Query, [stop], DemoRegion.Departure), plan).Stops[0];
+    }
+
+    private static ImmutableArray<ReservedStop> Changeable(TripPlan plan) =>
+    [
+        .. Held(plan).Select(stop => stop with
+        {
+            Terms = new(
+                stop.Window.Until.Plus(TimeSpan.FromHours(1)),
+                stop.Window.From.Plus(TimeSpan.FromMinutes(15)), plan.Departure, IsFree: true),
+        }),
+    ];
+
     private static ImmutableArray<ReservedStop> Held(TripPlan plan) =>
     [
         .. plan.Stops.Select(stop => new ReservedStop(

@@ -120,18 +120,19 @@ internal sealed class ReportedDelay(PlanWorld world, IReadOnlyList<HeldStop> sto
             Approach car = new(
                 arrival, choices.Count == 0 ? reported : old.Window.From, slack, slack,
                 HandlerLimits.LateWaitMax);
-            ChangeTerms terms = _held.TermsOf(stop);
+            ChangeTerms terms =
+                StopChanges.Limit(_held.TermsOf(stop), old.Window, Chosen(old.Evse));
             if (movesAll && choices is [.., var last])
             {
                 terms = terms with { MoveFrom = last.Window.Until };
             }
 
             StopEvse[] offered = [.. ListSuitable(old, arrival.Plus(stay)).Select(each =>
-                new StopEvse(each.Evse, charging, _busy(each.Evse), each.Tariff == old.Tariff))];
+                new StopEvse(each.Evse, charging, Busy(each.Evse), each.Tariff == old.Tariff))];
             StopChoice? choice = movesAll
                 ? StopChanges.ListMoves(terms, car, offered).FirstOrDefault()
                 : StopChanges.Choose(
-                    new(old.Evse, charging, _busy(old.Evse)), old.Window, terms, car, offered);
+                    new(old.Evse, charging, Busy(old.Evse)), old.Window, terms, car, offered);
             if (choice is null)
             {
                 break;
@@ -143,6 +144,11 @@ internal sealed class ReportedDelay(PlanWorld world, IReadOnlyList<HeldStop> sto
         }
 
         return choices;
+
+        IEnumerable<TimeWindow> Chosen(EvseId evse) =>
+            choices.Where(each => each.Evse.Id == evse).Select(each => each.Window);
+
+        TimeWindow[] Busy(EvseId evse) => [.. _busy(evse), .. Chosen(evse)];
     }
 
     private IEnumerable<(EvseId Evse, int? Connector, Digest Tariff)> ListSuitable(
