@@ -6,6 +6,9 @@ namespace Tomada.Routing;
 /// The small part of a large map that one trip can use: the hierarchy's arcs on the fastest routes
 /// between its ends and its candidate stops. One search from each spot and one to it find all of
 /// them (Knopp and others, "Computing many-to-many shortest paths", 2007).
+/// The drive between two spots is always the hierarchy's route. At another top speed than the
+/// hierarchy's, a search over these arcs could find a faster one, but that would depend on the
+/// other spots, and a later check of the trip would not find it again.
 /// </summary>
 internal sealed class TripRoads
 {
@@ -16,7 +19,9 @@ internal sealed class TripRoads
     private readonly RoadHierarchy _hierarchy;
     private readonly UpwardSearch _search;
     private readonly Dictionary<int, int> _numbers = [];
-    private readonly HashSet<(int From, int To)> _added = [];
+    private readonly Dictionary<Spot, int> _indexes = [];
+    private readonly ulong[][] _drives;
+    private readonly Dictionary<(int From, int To), ulong> _added = [];
     private readonly Dictionary<(int From, int To), Arc> _sums = [];
 
     public TripRoads(AccessWays ways, Spot[] ends, IEnumerable<Spot> stops)
@@ -32,16 +37,24 @@ internal sealed class TripRoads
         double rangeM = Enumerable.Range(3, 10)
             .Max(tens => ways.Car.BatteryWh / ways.Car.EnergyWh(1, 10 * tens));
         Meeting[] best = new Meeting[spots.Length];
+        _drives = new ulong[spots.Length][];
         for (int origin = 0; origin < spots.Length; origin++)
         {
+            _indexes.TryAdd(spots[origin], origin);
+            ulong[] drives = _drives[origin] = new ulong[spots.Length];
+            Array.Fill(drives, Takes.Never);
             Meet(from[origin].Steps, descents, best);
             for (int target = 0; target < spots.Length; target++)
             {
                 if (Math.Min(origin, target) < ends.Length
                     || from[origin].At.DistanceM(to[target].At) <= rangeM)
                 {
-                    Add(from[origin], best[target].Up, isBackward: false);
-                    Add(to[target], best[target].Down, isBackward: true);
+                    ulong takes = Takes.Sum(
+                        Add(from[origin], best[target].Up, isBackward: false),
+                        Add(to[target], best[target].Down, isBackward: true));
+                    drives[target] =
+                        ways.Direct(spots[origin], spots[target])?.Arc.Takes(Shortest.Time)
+                        ?? takes;
                 }
             }
         }
@@ -55,8 +68,34 @@ internal sealed class TripRoads
 
     public List<(int From, Arc Arc)> Arcs { get; } = [];
 
+    /// <summary>The memory of the drives between the spots.</summary>
+    public long DriveBytes => (long)sizeof(ulong) * _drives.Length * _drives.Length;
+
     /// <summary>Returns the number of a node at which one of the spots meets the roads.</summary>
     public int NumberOf(int node) => _numbers[node];
+
+    /// <summary>Returns the index of one of the ends or stops.</summary>
+    public int IndexOf(Spot spot) => _indexes[spot];
+
+    /// <summary>Returns the <see cref="Takes"/> of the drive between two spots, by index.</summary>
+    public ulong Between(int origin, int target) => _drives[origin][target];
+
+    /// <summary>Returns the edges of a drive that exists.</summary>
+    public IEnumerable<RouteEdge> EdgesOf(Spot origin, Spot target)
+    {
+        if (_ways.Direct(origin, target) is { } direct)
+        {
+            return direct.Edges;
+        }
+
+        // Among equally fast routes, this chooses the same one as Meet.
+        (Gate[] exits, Gate[] entries) = (_ways.Of(origin, false), _ways.Of(target, true));
+        List<int> nodes = new UpwardSearch(_hierarchy).Route(exits, entries);
+        return exits.First(gate => gate.Node == nodes[0]).Edges
+            .Concat(nodes.Zip(nodes.Skip(1), _hierarchy.Unpack).SelectMany(edges => edges)
+                .Select(each => _ways.Roads.Drive(each.From, each.Edge, _ways.SpeedMaxKmh)))
+            .Concat(entries.First(gate => gate.Node == nodes[^1]).Edges);
+    }
 
     private static void Meet(UpStep[] up, FlatLists<Descent> descents, Meeting[] best)
     {
@@ -91,26 +130,31 @@ internal sealed class TripRoads
         Gate[] gates = _ways.Of(spot, isBackward);
         Array.ForEach(gates, gate => Include(gate.Node));
         UpStep[] steps = _search.Run(gates, isBackward);
-        return new Tree(GlobePoint.Of(spot.On(_ways.Roads)), steps, new bool[steps.Length]);
+        return new(GlobePoint.Of(spot.On(_ways.Roads)), gates, steps, new ulong?[steps.Length]);
     }
 
-    /// <summary>Adds the arcs between a step and its spot.</summary>
-    private void Add(Tree tree, int step, bool isBackward)
-    {
-        while (step >= 0 && !tree.IsAdded[step] && tree.Steps[step].Before is >= 0 and int before)
-        {
-            (int upper, int lower) =
-                (_search.NodeOf(tree.Steps[step]), _search.NodeOf(tree.Steps[before]));
-            (int from, int to) = isBackward ? (upper, lower) : (lower, upper);
-            if (_added.Add((from, to)))
-            {
-                Arc sum = Sum(from, to, _hierarchy.Between(from, to));
-                Arcs.Add((Include(from), sum with { Node = Include(to) }));
-            }
+    /// <summary>Adds the arcs between a step and its spot, and returns what they take.</summary>
+    private ulong Add(Tree tree, int step, bool isBackward) =>
+        step < 0 ? Takes.Never : tree.Sums[step] ??= AddNew(tree, tree.Steps[step], isBackward);
 
-            tree.IsAdded[step] = true;
-            step = before;
+    private ulong AddNew(Tree tree, UpStep step, bool isBackward)
+    {
+        int upper = _search.NodeOf(step);
+        if (step.Before < 0)
+        {
+            return tree.Gates.First(gate => gate.Node == upper).Arc.Takes(Shortest.Time);
         }
+
+        int lower = _search.NodeOf(tree.Steps[step.Before]);
+        (int from, int to) = isBackward ? (upper, lower) : (lower, upper);
+        if (!_added.TryGetValue((from, to), out ulong takes))
+        {
+            Arc sum = Sum(from, to, _hierarchy.Between(from, to));
+            Arcs.Add((Include(from), sum with { Node = Include(to) }));
+            _added.Add((from, to), takes = sum.Takes(Shortest.Time));
+        }
+
+        return Math.Min(Takes.Sum(takes, Add(tree, step.Before, isBackward)), Takes.Never);
     }
 
     /// <summary>Adds up this car's time and energy over every edge of an arc.</summary>
@@ -148,7 +192,7 @@ internal sealed class TripRoads
         return _numbers[node];
     }
 
-    private sealed record Tree(GlobePoint At, UpStep[] Steps, bool[] IsAdded);
+    private sealed record Tree(GlobePoint At, Gate[] Gates, UpStep[] Steps, ulong?[] Sums);
 
     private readonly record struct Descent(int Target, int TimeMs, int Step);
 

@@ -24,7 +24,6 @@ internal sealed class DriveArcs
     /// <summary>Earlier stops of its road section or town that a stop gets a way to.</summary>
     private const int NeighborsMax = 32;
 
-    private readonly TripRoads? _part;
     private readonly int _roadNodes;
     private readonly List<Spot> _spots = [];
     private readonly Dictionary<int, List<int>> _byStretch = [];
@@ -37,7 +36,7 @@ internal sealed class DriveArcs
     /// <param name="part">The roads to use. Default: the whole map.</param>
     public DriveArcs(AccessWays ways, IEnumerable<Spot> stops, TripRoads? part = null)
     {
-        (Ways, _part) = (ways, part);
+        (Ways, Part) = (ways, part);
         _roadNodes = part?.Nodes.Count ?? Roads.NodeCount;
         List<(int From, Arc Arc)> arcs = part is null ? AllRoads() : [.. part.Arcs];
         foreach (Spot spot in stops.Where(each => NodeOf(each) < 0))
@@ -68,22 +67,22 @@ internal sealed class DriveArcs
 
     public int NodeCount => _roadNodes + _spots.Count;
 
-    /// <summary>Whether every road is here, so that the most frugal route is too.</summary>
-    public bool IsWholeMap => _part is null;
+    /// <summary>The trip's part of a large map; null if every road is here.</summary>
+    public TripRoads? Part { get; }
 
     /// <summary>The roads that leave a node, or come to it.</summary>
     public ReadOnlySpan<Arc> Of(int node, bool isBackward) => (isBackward ? _in : _out)[node];
 
     /// <summary>Returns the same roads and nodes, followed by more spots.</summary>
-    public DriveArcs With(IEnumerable<Spot> more) => new(Ways, _spots.Concat(more), _part);
+    public DriveArcs With(IEnumerable<Spot> more) => new(Ways, _spots.Concat(more), Part);
 
     /// <summary>Returns a spot's node; negative if it has none.</summary>
     public int NodeOf(Spot spot) => spot.Access is null
-        ? _part?.NumberOf(spot.Node) ?? spot.Node
+        ? Part?.NumberOf(spot.Node) ?? spot.Node
         : _numbers.GetValueOrDefault(spot, -1);
 
     public Spot SpotOf(int node) =>
-        node < _roadNodes ? new Spot(_part?.Nodes[node] ?? node) : _spots[node - _roadNodes];
+        node < _roadNodes ? new Spot(Part?.Nodes[node] ?? node) : _spots[node - _roadNodes];
 
     /// <summary>Returns the ways between a spot and the nodes next to it.</summary>
     public Gate[] GatesOf(Spot spot, bool isBackward, int neighborsMax)
@@ -103,7 +102,7 @@ internal sealed class DriveArcs
         return [.. gates];
     }
 
-    /// <summary>Returns the edges of the shortest arc from one node to another.</summary>
+    /// <summary>Returns the edges of the shortest arc between two nodes of a whole map.</summary>
     public IEnumerable<RouteEdge> Drive(int from, int to, Shortest by)
     {
         (Spot origin, Spot target) = (SpotOf(from), SpotOf(to));
@@ -119,11 +118,6 @@ internal sealed class DriveArcs
 
     private IEnumerable<(int From, int Edge)> EdgesBetween(int from, int to, Shortest by)
     {
-        if (!IsWholeMap)
-        {
-            return Roads.Hierarchy.Unpack(from, to);
-        }
-
         // A node's arcs begin with its edges, in their order.
         ReadOnlySpan<Arc> arcs = _out[from];
         int best = -1;

@@ -4,11 +4,16 @@ namespace Tomada.Routing;
 /// Finds the drives between any spot and the stops of a leg table. One caller at a time.
 /// </summary>
 /// <param name="legs">The table.</param>
-/// <param name="shortcuts">Those for time, and on a whole map then those for energy.</param>
+/// <param name="shortcuts">Those for time and for energy; none on a trip's part of a map.</param>
 internal sealed class LegSearch(LegTable legs, Shortcuts[] shortcuts)
 {
     private readonly ReachSearch[] _searches = [.. shortcuts.Select(each => new ReachSearch(each))];
     private readonly int[] _fastestWh = new int[legs.Nodes.Length + 1];
+
+    /// <summary>The index of each stop in the trip's part of a large map.</summary>
+    private readonly int[] _inPart = legs.Arcs.Part is { } part
+        ? [.. legs.Nodes.Select(node => part.IndexOf(legs.Arcs.SpotOf(node)))]
+        : [];
 
     /// <summary>The ends of trips that the table lacks. Their numbers follow its nodes.</summary>
     public List<Spot> Ends { get; } = [];
@@ -47,6 +52,16 @@ internal sealed class LegSearch(LegTable legs, Shortcuts[] shortcuts)
     public void Between(List<Leg> found, int node, int boundWh, bool isBackward, int also = -1)
     {
         Array.Fill(_fastestWh, int.MaxValue);
+        if (legs.Arcs.Part is { } part)
+        {
+            foreach ((ulong takes, int stop) in LookUp(part, node, boundWh, isBackward, also))
+            {
+                Add(stop, Shortest.Time, takes);
+            }
+
+            return;
+        }
+
         Gate[] gates = GatesOf(node, isBackward);
         int here = legs.StopOf(node);
         foreach ((int kind, ReachSearch search) in _searches.Index())
@@ -87,7 +102,9 @@ internal sealed class LegSearch(LegTable legs, Shortcuts[] shortcuts)
     /// <summary>The way of a drive that was found between two nodes.</summary>
     public RoutePath PathOf(int from, int to, Shortest by, int boundWh)
     {
-        IEnumerable<RouteEdge>? edges = from == to ? [] : Direct(from, to)?.Edges;
+        IEnumerable<RouteEdge>? edges = from == to
+            ? []
+            : legs.Arcs.Part?.EdgesOf(SpotOf(from), SpotOf(to)) ?? Direct(from, to)?.Edges;
         if (edges is null)
         {
             _searches[(int)by].Run(GatesOf(from, isBackward: false), boundWh);
@@ -109,6 +126,29 @@ internal sealed class LegSearch(LegTable legs, Shortcuts[] shortcuts)
             : Between(from, legs.BoundWh, isBackward: false, to)
                 .Where(leg => leg.Stop == legs.Nodes.Length).Select(leg => leg.By);
         return [.. kinds.Select(by => PathOf(from, to, by, legs.BoundWh))];
+    }
+
+    /// <summary>Lists a node's drives on a trip's part of a map, the shortest first.</summary>
+    private List<(ulong Takes, int Stop)> LookUp(
+        TripRoads part, int node, int boundWh, bool isBackward, int also)
+    {
+        ulong bounds = Takes.Bounds(Shortest.Time, boundWh);
+        (int index, int here) = (part.IndexOf(SpotOf(node)), legs.StopOf(node));
+        int[] others =
+            also >= 0 && also != node ? [.. _inPart, part.IndexOf(SpotOf(also))] : _inPart;
+        List<(ulong Takes, int Stop)> drives = new(others.Length);
+        for (int stop = 0; stop < others.Length; stop++)
+        {
+            ulong takes =
+                isBackward ? part.Between(others[stop], index) : part.Between(index, others[stop]);
+            if (stop != here && Takes.IsWithin(takes, bounds))
+            {
+                drives.Add((takes, stop));
+            }
+        }
+
+        drives.Sort();
+        return drives;
     }
 
     private bool IsEnd(int node) => node >= legs.Arcs.NodeCount;

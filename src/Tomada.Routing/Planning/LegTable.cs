@@ -40,8 +40,8 @@ internal sealed class LegTable
             _stopOf[nodes[stop]] = stop;
         }
 
-        // A frugal drive on a trip's own roads could not be found again when the trip changes.
-        _shortcuts = new Shortcuts[arcs.IsWholeMap ? 2 : 1];
+        // A trip's part of a large map already has its drives, and is not searched.
+        _shortcuts = new Shortcuts[arcs.Part is null ? 2 : 0];
         runParts(
             _shortcuts.Length,
             by => _shortcuts[by] = new Shortcuts(arcs, (Shortest)by, nodes.AsSpan()));
@@ -59,10 +59,12 @@ internal sealed class LegTable
     public ImmutableArray<int> Nodes { get; }
 
     /// <summary>A rough estimate of its memory.</summary>
-    public long Bytes => (32L * _out.Length) + (700L * Arcs.NodeCount);
+    public long Bytes =>
+        (32L * _out.Length) + (700L * Arcs.NodeCount) + (Arcs.Part?.DriveBytes ?? 0);
 
     /// <summary>The most work of one search for the drives from or to a spot.</summary>
-    public long SearchSteps => 20L * _shortcuts.Sum(each => each.Core.Count);
+    public long SearchSteps =>
+        20L * Math.Max(Nodes.Length, _shortcuts.Sum(each => each.Core.Count));
 
     /// <summary>The number of a node's stop; negative when no site stands there.</summary>
     public int StopOf(int node) => node < _stopOf.Length ? _stopOf[node] : -1;

@@ -21,7 +21,8 @@ public class DrivablePlanTests
         {
             Countryside land = new(seed, imported, sites: 5 + (2 * seed));
             TripPlanner planner = land.Planner(large);
-            foreach (TripQuery trip in Enumerable.Range(0, 4).Select(_ => land.NextTrip()))
+            foreach (TripQuery trip in Enumerable.Range(0, 4)
+                .Select(_ => land.NextTrip() with { SpeedMaxKmh = TopSpeedOf(seed) }))
             {
                 var found = planner.Plan(trip, s_free) as PlanResult.Found;
                 foreach (TripPlan plan in found?.Plans ?? [])
@@ -34,6 +35,67 @@ public class DrivablePlanTests
         }
 
         Assert.InRange(stops, 200, int.MaxValue);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_plan_from_cached_candidates_passes_its_check(bool large)
+    {
+        Countryside land = new(5, isImported: true, sites: RoutingLimits.SmallMapSitesMax + 1);
+        LegCache legs = new(land.Roads) { TreatsAsLarge = large };
+        Assert.True(TripPlanner.TryCreate(legs, land.Sites, out TripPlanner? planner, out _));
+        int cached = 0;
+        for (int seed = 0; seed < 7; seed++)
+        {
+            TripQuery trip = land.NextTrip() with { SpeedMaxKmh = TopSpeedOf(seed), PlansMax = 1 };
+            for (int attempt = 0; attempt < 2; attempt++)
+            {
+                int made = legs.Made;
+                if (planner.Plan(trip, s_free) is PlanResult.Found found)
+                {
+                    Assert.Null(planner.Check(RestOf(trip, found.Best), s_free, out _)!.Problem);
+                    cached += legs.Made == made ? found.Best.Stops.Length : 0;
+                }
+            }
+        }
+
+        Assert.InRange(cached, 3, int.MaxValue);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_drive_on_a_large_map_does_not_depend_on_the_other_stops(bool imported)
+    {
+        int drives = 0;
+        for (int seed = 0; seed < 7; seed++)
+        {
+            Countryside land = new(seed, imported, sites: 20);
+            LegCache cache = new(land.Roads) { TreatsAsLarge = true };
+            AccessWays ways = new(land.Roads, Worlds.Car, TopSpeedOf(seed));
+            Spot[] ends = Spot.EndsOf(land.Roads, land.NextTrip());
+            Spot[] stops = [.. land.Sites.Select(site => PlacedSite.Of(land.Roads, site)!.Spot)];
+
+            // A cached table can have more stops than a plan asks for.
+            LegTable table = cache.ForTrip(ways, ends, stops);
+            Assert.Same(table, cache.ForTrip(ways, ends, stops[..5]));
+            LegSearch search = table.NewSearch();
+            foreach (Spot from in ends.Concat(stops))
+            {
+                foreach (Leg leg in search.Between(search.NodeOf(from), table.BoundWh, false))
+                {
+                    Spot to = table.Arcs.SpotOf(table.Nodes[leg.Stop]);
+                    RoutePath alone = Assert.Single(
+                        cache.Build(ways, [from, to], []).NewSearch().Routes(from, to));
+                    Assert.Equal(leg.TimeMs, alone.Duration.TotalMilliseconds);
+                    Assert.Equal(leg.EnergyWh, alone.EnergyWh(ways.Car));
+                    drives++;
+                }
+            }
+        }
+
+        Assert.InRange(drives, 500, int.MaxValue);
     }
 
     [Theory]
@@ -153,6 +215,8 @@ public class DrivablePlanTests
             return Worlds.PriceOf(id, energyWh, charging);
         }
     }
+
+    private static int TopSpeedOf(int seed) => 70 + (10 * (seed % 7));
 
     private static IEnumerable<(TripQuery Trip, TripPlan Plan)> Plans(
         Countryside land, TripPlanner planner) =>
