@@ -6684,6 +6684,8 @@ components:
                     required: ["amount","currency"]
                   used:
                     type: ["boolean","null"]
+                  credited:
+                    type: ["boolean","null"]
                 required: ["leg","action","fee"]
           required: ["stops"]
         reason:
@@ -6968,6 +6970,8 @@ components:
                         description: "ISO 4217"
                     required: ["amount","currency"]
                   used:
+                    type: ["boolean","null"]
+                  credited:
                     type: ["boolean","null"]
                 required: ["leg","action","fee"]
             problem:

@@ -196,6 +196,11 @@ public static class RoutingLimits
     /// <summary>Charging time that must be left in a window, or the car has missed it.</summary>
     public static TimeSpan ChargeMin { get; } = TimeSpan.FromMinutes(1);
 
+    /// <summary>
+    /// How long before its window a session may end, and still use a stop that follows a waypoint.
+    /// </summary>
+    public static TimeSpan UsedEarlyMax { get; } = TimeSpan.FromMinutes(15);
+
     /// <summary>Longest wait for the new window of a stop that the car has missed.</summary>
     public static TimeSpan MoveWaitMax { get; } = TimeSpan.FromHours(12);
 

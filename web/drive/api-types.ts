@@ -565,6 +565,7 @@ export interface Replies {
         currency: string;
       };
       used?: boolean;
+      credited?: boolean;
     }[];
   };
   costs: {
@@ -688,6 +689,7 @@ export interface Replies {
         currency: string;
       };
       used?: boolean;
+      credited?: boolean;
     }[];
     problem?: {
       reason: string;

@@ -26,6 +26,8 @@ export const Limits = {
   earlyMaxMs: 12 * 3_600_000,
   /** An ended session with less energy was a failed attempt, and has not used a stop. */
   usedMinWh: 100,
+  /** A charger within this distance of a via point is at that place. */
+  samePlaceM: 1_000,
   /** A session with this share of the planned energy counts as the planned charge. */
   plannedShareMin: 0.5,
   /** A stop without a reservation stays open this long after its planned time. */

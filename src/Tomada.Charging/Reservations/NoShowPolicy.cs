@@ -36,12 +36,14 @@ public static class NoShowPolicy
         from fee in state.Of(Tables.BrokenLegs).Values
         where state.Edition.CorrectsCharges && fee.Home == session.Home
         where CreateCredit(state, fee.Leg) is not null
-        let leg = state.FindLeg(fee.Leg)
+        from id in ListReplacements(state, fee.Leg).Prepend(fee.Leg)
+        let leg = state.FindLeg(id)
         where leg is not null && location.Contains(leg.Request.Evse)
         where leg.Request.Window.From.Since(session.Start) <= ChargingLimits.HolderEarlyMax
-        where HolderPolicy.MayBeOfHolder(state.Trips[fee.Leg.Trip], leg, session)
+        where HolderPolicy.MayBeOfHolder(state.Trips[id.Trip], leg, session)
         where HolderPolicy.ExcuseOf(state, leg, session) != LegExcuse.None
-        select fee.Leg;
+        group id by fee.Leg into disproved
+        select disproved.Key;
 
     /// <summary>
     /// Lists the legs whose fee a backend's CDR disproves. Only the eMSP knows whose card it was,
@@ -51,11 +53,13 @@ public static class NoShowPolicy
         from fee in state.Of(Tables.BrokenLegs).Values
         where fee.Home == cdr.Home && fee.Owner == cdr.Evse.Company
         where CreateCredit(state, fee.Leg) is not null
-        let leg = state.FindLeg(fee.Leg)
+        from id in ListReplacements(state, fee.Leg).Prepend(fee.Leg)
+        let leg = state.FindLeg(id)
         where leg is { State: LegState.Unused } && !(cdr.Start >= leg.GivenUpAt)
-        where leg.Request.Evse == cdr.Evse || fee.Leg == cdr.Leg
+        where leg.Request.Evse == cdr.Evse || id == cdr.Leg
         where LegReports.StartWindow(state.Rules, leg).Contains(cdr.Start)
-        select fee.Leg;
+        group id by fee.Leg into disproved
+        select disproved.Key;
 
     /// <summary>Returns the credit of a leg from a time whose data the node has lost, or null.
     /// Nothing shows that the node ran in that time, so it counts as an outage.</summary>
@@ -72,26 +76,27 @@ public static class NoShowPolicy
         return until.Since(from) >= ReservationPolicy.WaitOf(leg) ? CreateCredit(state, id) : null;
     }
 
-    /// <summary>Lists the legs that took a leg's place at its location, one after the other. A
-    /// reservation for a much later visit does not count.</summary>
+    /// <summary>Lists the legs that took a leg's place at its location, one after the other.
+    /// </summary>
     public static IEnumerable<LegId> ListReplacements(LedgerState state, LegId id)
     {
-        Leg? leg = state.FindLeg(id);
-        LocationId? location = LocationOf(leg);
-        while (leg?.ReplacedBy is { } by && state.Trips.TryGetValue(by, out Trip? trip))
+        Leg? old = state.FindLeg(id);
+        for (Leg? leg = old; leg?.ReplacedBy is { } by && state.Trips.ContainsKey(by);)
         {
-            Timestamp latest = leg.Request.Window.Until.Plus(ChargingLimits.HolderEarlyMax);
-            leg = trip.Legs.FirstOrDefault(
-                each => LocationOf(each) == location && each.Request.Window.From <= latest);
+            leg = state.Trips[by].Legs.FirstOrDefault(
+                each => IsSameVisit(state, old!, each.Request.Evse, each.Request.Window));
             if (leg is not null)
             {
                 yield return new LegId(by, leg.Number);
             }
         }
-
-        LocationId? LocationOf(Leg? of) =>
-            of is null ? null : state.Evses.GetValueOrDefault(of.Request.Evse)?.Published.Location;
     }
+
+    /// <summary>Returns whether a reservation is at a leg's location, and not much later.</summary>
+    public static bool IsSameVisit(LedgerState state, Leg old, EvseId evse, TimeWindow window) =>
+        window.From <= old.Request.Window.Until.Plus(ChargingLimits.HolderEarlyMax)
+        && state.Evses.GetValueOrDefault(evse)?.Published.Location
+            == state.Evses.GetValueOrDefault(old.Request.Evse)?.Published.Location;
 
     /// <summary>Returns the credit of a leg whose driver came for its replacement, or null.
     /// </summary>

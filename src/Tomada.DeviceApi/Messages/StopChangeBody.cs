@@ -29,6 +29,8 @@ public enum StopAction
 /// <param name="NoShowFee">For EXTEND and MOVE: the fee if the driver then does not come.</param>
 /// <param name="Used">For CANCEL: true if the car has already charged there. Send such a change
 /// without asking the driver.</param>
+/// <param name="Credited">For MOVE: true if the CPO credits the fee when the driver comes for the
+/// new reservation.</param>
 public sealed record StopChangeBody(
     LegId Leg,
     StopAction Action,
@@ -36,4 +38,5 @@ public sealed record StopChangeBody(
     LegBody? To = null,
     Money? PriceCap = null,
     Money? NoShowFee = null,
-    bool? Used = null);
+    bool? Used = null,
+    bool? Credited = null);

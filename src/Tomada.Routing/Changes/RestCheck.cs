@@ -66,19 +66,36 @@ internal sealed class RestCheck
         }
     }
 
-    /// <summary>A car that charged ad hoc needs its reservation only if it lacks energy.</summary>
+    /// <summary>
+    /// Cancels the stop at which the car has charged ad hoc. Nobody confirms that, so the stop
+    /// stands if there is any doubt that the driver can do without it.
+    /// </summary>
     private RestOfTrip CancelUsed(RestOfTrip rest)
     {
-        if (_query is not { EndedAt: not null, Stops: [{ Terms: not null }, ..] })
+        if (_query is not { EndedAt: { } ended, Stops: [{ Terms: not null } stop, ..] })
         {
             return rest;
         }
 
-        bool lacksEnergy = rest.Problem
-            is { Stop: 1, Kind: RestProblemKind.LowBattery or RestProblemKind.OutOfRange };
-        return lacksEnergy || rest.Stops is not [var used, ..]
-            ? rest
-            : rest with { Stops = rest.Stops.SetItem(0, used with { Change = StopChange.Cancel }) };
+        if (rest is not { Arrival: not null, Problem: null or { Kind: RestProblemKind.Late } })
+        {
+            return rest;
+        }
+
+        // The driver has not chosen a replacement yet.
+        if (_query.Stops.Any(each => each.Instead is not null))
+        {
+            return rest;
+        }
+
+        // The car may have charged on its way out, at the stop for the way back.
+        if (stop.ViasBefore > 0 && ended.Plus(RoutingLimits.UsedEarlyMax) < stop.Window.From)
+        {
+            return rest;
+        }
+
+        RestStop canceled = rest.Stops[0] with { Change = StopChange.Cancel };
+        return rest with { Stops = rest.Stops.SetItem(0, canceled) };
     }
 
     private RestOfTrip Follow(bool keepsReserve, bool moves)

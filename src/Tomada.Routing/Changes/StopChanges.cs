@@ -91,30 +91,31 @@ public static class StopChanges
         StopChoice longest = until > window.Until
             ? kept with { Change = StopChange.Extend, Window = window with { Until = until } }
             : kept;
-        if (longest.ChargeUntil <= longest.Window.Until)
+        bool fits = longest.ChargeUntil <= longest.Window.Until;
+        bool isTight = longest.ChargeUntil.Plus(RoutingLimits.SlackKept) > longest.Window.Until;
+
+        // The ledger ends an extension at the trip's next window, although the EVSE is free.
+        bool isHeldBack = until == terms.ExtendUntil && !own.Busy.Any(each => each.From == until);
+        if (fits && !(isTight && isHeldBack))
         {
             return longest;
         }
 
-        if (prompt is not null)
+        if ((prompt ?? FindBehind(kept, moves, needed)) is { } moved)
         {
-            return prompt;
+            return moved;
         }
 
-        // The ledger accepts a new window only behind the old one, which it then frees. So the car
-        // starts early.
-        if (moves.FirstOrDefault(each => each.Evse.Id == own.Id) is { } behind
-            && IsFree(own.Busy.Where(taken => taken != window), needed, behind.Window.From))
+        if (fits)
         {
-            return behind with { ChargeUntil = kept.ChargeUntil };
+            return longest;
         }
 
         StopChoice? later = moves.FirstOrDefault();
         if (car.Earliest.Plus(RoutingLimits.PlugIn + RoutingLimits.ChargeMin) <= window.Until)
         {
             // A window that ends shortly before another's would leave no time for an ad hoc start.
-            bool reachesNext = own.Busy.Any(taken => taken.From == until);
-            return Interrupt(reachesNext ? longest : kept, start, later);
+            return Interrupt(isHeldBack ? kept : longest, start, later);
         }
 
         bool waitsTooLong = later?.Window.From.Since(ready) > car.WaitMax;
@@ -147,6 +148,16 @@ public static class StopChanges
                SlotFinder.Lengthen(slot.Window, slot.ChargeUntil.Plus(car.Slack), evse.Busy),
                slot.ChargeUntil),
     ];
+
+    /// <summary>
+    /// The ledger accepts a new window only behind the old one, which it then frees. So the car can
+    /// start early.
+    /// </summary>
+    private static StopChoice? FindBehind(StopChoice kept, StopChoice[] moves, Timestamp needed) =>
+        moves.FirstOrDefault(each => each.Evse.Id == kept.Evse.Id) is { } behind
+        && IsFree(kept.Evse.Busy.Where(taken => taken != kept.Window), needed, behind.Window.From)
+            ? behind with { ChargeUntil = kept.ChargeUntil }
+            : null;
 
     /// <summary>The car takes the rest of its energy once an EVSE is free again.</summary>
     private static StopChoice Interrupt(StopChoice held, Timestamp start, StopChoice? later)

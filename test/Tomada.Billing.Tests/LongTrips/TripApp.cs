@@ -32,6 +32,8 @@ internal sealed class TripApp(LongTrip trip, TripNetwork network, bool isRelease
     /// <summary>The share of the battery that a stop reserves beyond its planned energy.</summary>
     private const double SpareShare = 0.15;
 
+    private const int RoundsMax = 4;
+
     private PlanRequest _request = null!;
     private (AppStop Stop, Timestamp At, int Permille)? _left;
 
@@ -99,7 +101,18 @@ internal sealed class TripApp(LongTrip trip, TripNetwork network, bool isRelease
             return;
         }
 
-        Follow(Check(first => first with { Arrival = arrival }), consents: true);
+        // The app checks again after each change, which can make room for another.
+        for (int round = 0; round < RoundsMax; round++)
+        {
+            CheckReply rest = Check(first => first with { Arrival = arrival });
+            Follow(rest, consents: true);
+            if (rest.Changes is null or [])
+            {
+                return;
+            }
+        }
+
+        Assert.Fail("The node keeps offering changes.");
     }
 
     public void Leave(Timestamp endedAt, int permille, bool consents)

@@ -84,6 +84,49 @@ public class HolderTests
         Assert.Equal(fee, site.SettleFee(watch));
     }
 
+    [Theory]
+    [InlineData(600, true)]
+    [InlineData(1_200, false)]
+    public void A_moved_stops_fee_is_credited_for_the_same_visit_even_after_a_late_report(
+        int minute, bool isCredited)
+    {
+        Site site = new();
+        site.World.AppendAt(Site.At(-10));
+        LegId last = Replace(Replace(site.Id, 500), minute);
+        site.Apply(ReservationPolicy.Break(site.State, site.Id, BreakReason.NotUsed));
+        site.World.AppendAt(Site.At(minute + (26 * 60)));
+        CpoSession session = site.Charge(2_000);
+        session = session with
+        {
+            Grant = session.Grant! with { Voucher = null, InPlaceOf = last },
+            Report = session.Report with
+            {
+                StartedAt = Site.At(minute),
+                Readings = [new(Site.At(minute + 9), 2_000)],
+            },
+        };
+        FeeCheck cdr = new(Site.Emsp, Site.Evse, Site.At(minute));
+        LegId[] due = isCredited ? [site.Id, last] : [last];
+
+        Assert.Null(NoShowPolicy.FindMovedCredit(site.State, site.Id, _ => []));
+        Assert.Equal(
+            isCredited,
+            NoShowPolicy.FindMovedCredit(site.State, site.Id, id => id == last ? [session] : [])
+                is not null);
+        Assert.Equal(due.Order(), NoShowPolicy.ListDisproved(site.State, cdr).Order());
+        HashSet<EvseId> at = [Site.Evse];
+        Assert.Equal(due.Order(), NoShowPolicy.ListDisproved(site.State, session, at).Order());
+
+        LegId Replace(LegId old, int from)
+        {
+            ProposeTrip trip = LedgerWorld.Trip(Site.Request(Site.Evse, from, from + 30));
+            TransactionEntry held = site.World.Submit(Site.Emsp, trip with { Replaces = old.Trip });
+            LegId id = new(held.Effects.OfType<TripHeld>().Single().Trip, 1);
+            site.Apply(new AnswerLeg(id, null));
+            return id;
+        }
+    }
+
     [Fact]
     public void A_holder_who_replaces_the_reservation_while_charging_holds_the_new_one()
     {

@@ -151,15 +151,21 @@ public class RestCheckTests
         iter: 60);
 
     [Theory]
-    [InlineData(10, StopChange.Keep)]
-    [InlineData(40, StopChange.Extend)]
-    [InlineData(240, StopChange.Move)]
-    public void A_reported_delay_costs_no_more_than_its_own_minutes(int minutes, StopChange change)
+    [InlineData(10, true, StopChange.Keep)]
+    [InlineData(40, false, StopChange.Extend)]
+    [InlineData(40, true, StopChange.Move)]
+    [InlineData(240, false, StopChange.Move)]
+    public void A_reported_delay_costs_no_more_than_its_own_minutes(
+        int minutes, bool isFree, StopChange change)
     {
         TripPlan plan = DemoRegion.Best(DemoRegion.Query);
         TimeSpan delay = TimeSpan.FromMinutes(minutes);
         ImmutableArray<ReservedStop> held = Changeable(plan);
-        held = held.SetItem(0, held[0] with { Arrival = plan.Stops[0].Arrival.Plus(delay) });
+        held = held.SetItem(0, held[0] with
+        {
+            Arrival = plan.Stops[0].Arrival.Plus(delay),
+            Terms = held[0].Terms! with { IsFree = isFree },
+        });
 
         RestOfTrip rest =
             Check(DemoRegion.Planner, new(DemoRegion.Query, held, DemoRegion.Departure), plan);
@@ -187,6 +193,27 @@ public class RestCheckTests
         Assert.Equal(change, rest.Stops[0].Change);
         Assert.Equal(ended.Plus(RoutingLimits.PlugOut), rest.Stops[0].Departure);
         Assert.All(rest.Stops.Skip(1), stop => Assert.Equal(StopChange.Keep, stop.Change));
+    }
+
+    [Theory]
+    [InlineData(10, StopChange.Cancel)]
+    [InlineData(120, StopChange.Keep)]
+    public void A_charge_on_the_way_out_cancels_no_stop_for_the_way_back(
+        int minutesEarly, StopChange change)
+    {
+        World world = new Highway([20, 20], [(1, 50)], 500, 1, 0).World;
+        TripQuery trip =
+            world.Query with { To = Worlds.Id(0), Vias = [new(Worlds.Id(2), TimeSpan.Zero)] };
+        Timestamp from = Worlds.Start.Plus(TimeSpan.FromHours(3));
+        ReservedStop stop = new(
+            world.Sites[0].Evses[0].Id, new(from, from.Plus(TimeSpan.FromHours(1))), 9_000, 500, 1)
+        {
+            Terms = new(null, from, from, IsFree: true),
+        };
+        Timestamp ended = from.Plus(TimeSpan.FromMinutes(-minutesEarly));
+        RestQuery query = new(trip, [stop], ended) { IsStarted = true, EndedAt = ended };
+
+        Assert.Equal(change, Check(world.Planner(), query, null).Stops[0].Change);
     }
 
     [Fact]

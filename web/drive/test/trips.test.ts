@@ -252,6 +252,21 @@ describe('a change', () => {
       .toBe(expected);
   });
 
+  test('keeps the stop for the way back after a charge on the way out', () => {
+    const round = root([]);
+    const far = { ...place, at: { latitude: -6, longitude: -35 } };
+    round.itinerary!.route!.vias = [far];
+    Object.assign(round.itinerary!.stops[0]!, { viasBefore: 1, at: { latitude: -7, longitude: -35 } });
+    expect([8, 9].map((from) => visited(round, [session(from)]).stops[0]?.visit?.sessions))
+      .toEqual([undefined, ['s9']]);
+  });
+
+  test.each([[15_400, undefined], [26_000, 'a/1']])(
+    'lets the node cancel a stop after %i Wh only if that is all the planned energy', (energyWh, leg) => {
+      const early = visited(root([]), [session(8, { energyWh })]);
+      expect(checkOf(early, at(9))?.request.stops[0]?.leg).toBe(leg);
+    });
+
   test('does not revive a canceled trip for a session at one of its locations', () => {
     const canceled = root([0, 1, 2].map(() => ({ state: 'CANCELED' })));
     expect(visited(canceled, [session(9, { ended: false })]).status).toBe('canceled');

@@ -7,7 +7,7 @@
   import Charger from './Charger.svelte';
   import Facts from './Facts.svelte';
   import Offer from './Offer.svelte';
-  import { siteOf, spotOf, zoneOf } from './places';
+  import { spotOf, zoneOf } from './places';
   import type { Terms } from './terms';
   import { t } from './trips.texts';
 
@@ -16,7 +16,6 @@
   const { stop, action, fee, to, planned } = $derived(change);
   const { priceCap, noShowFee, freeUntil } = $derived(terms ?? { ...stop.costs, ...change });
   const hasOtherPrices = $derived(terms && (terms.tariff !== stop.tariff || terms.plan !== stop.plan));
-  const isCredited = $derived(action === 'MOVE' && to && siteOf(to.evse) === siteOf(stop.evse));
   const oldFee = $derived(stop.costs?.notCome);
   const text = $derived([`change.${action}`].find(t.has));
 </script>
@@ -30,7 +29,7 @@
   {#if fee.amount > 0}
     <p class="note">
       {$t('change.fee', { price: money(fee, $language) })}
-      {#if isCredited}{$t('change.credited')}{/if}
+      {#if change.credited}{$t('change.credited')}{/if}
     </p>
   {:else}
     <p class="soft small">{$t('change.free')}</p>

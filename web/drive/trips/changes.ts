@@ -50,6 +50,16 @@ export function hasUsedReservation({ trip, stops }: Journey, nowMs: number): boo
   return trip.itinerary?.route !== undefined && used?.visit?.ended === true && isReserved(used, nowMs);
 }
 
+const permilleOf = (chargedWh: number, request: PlanRequest) =>
+  Math.round(1000 * chargedWh / lossFactor / batteryOf(request));
+
+/** Whether a session may have been cut short, so that the driver still needs the reservation. */
+function mayNeedMore({ planned, visit }: ShownStop, request: PlanRequest): boolean {
+  const plannedPermille = (planned?.departureSocPermille ?? 0) - (planned?.arrivalSocPermille ?? 0);
+  return visit?.ended === true && visit.socPermille === undefined
+    && permilleOf(visit.energyWh, request) < plannedPermille;
+}
+
 /**
  * Returns the charge with which the driver leaves a stop. Plans have a margin, so she usually
  * arrives with more than planned, and reaches the planned charge with less energy.
@@ -67,7 +77,7 @@ export function leftWith(stop: ShownStop, request: PlanRequest | undefined): num
   if (chargedWh === undefined || visit?.ended === false) {
     return to;
   }
-  const addedPermille = Math.round(1000 * chargedWh / lossFactor / batteryOf(request));
+  const addedPermille = permilleOf(chargedWh, request);
   const wasCutOff = stop.state === 'BROKEN'
     || (visit?.sessions.at(-1) === stop.leg && Date.parse(visit.at) >= Date.parse(window.until));
   const isAsPlanned = !wasCutOff && addedPermille >= (to - from) * Limits.plannedShareMin;
@@ -94,7 +104,9 @@ function intentOf(stop: ShownStop, request: PlanRequest, nowMs: number): Intent 
   const intent = {
     evse, window, viasBefore, departureSocPermille,
     // Without a reservation, nothing but the battery limits the energy.
-    ...(stop.isUnreserved ? { unreserved: true, energyWh: batteryOf(request) } : { leg, energyWh }),
+    ...(stop.isUnreserved ? { unreserved: true, energyWh: batteryOf(request) } : { energyWh }),
+    // The node cancels no stop without its leg.
+    ...(!stop.isUnreserved && !mayNeedMore(stop, request) && { leg }),
   };
   if (visit?.ended ?? stop.state === 'FULFILLED') {
     return intent;

@@ -4,6 +4,7 @@ import { resource } from '../../shared/resource.svelte';
 import { driver } from '../driver.svelte';
 import { Limits } from '../limits';
 import { checkOf, type Checked, type Wish } from './changes';
+import { stayMsOf } from './late';
 import { statusOf, tripOf, type Journey } from './model';
 import { targetOf, trips } from './store.svelte';
 
@@ -32,7 +33,7 @@ export async function check(journey: Journey, wish: Wish = {}): Promise<Checked 
   const { stops, arrival } = wish.delay;
   const asked = stops.filter((each) => !each.isUnreserved);
   const legs = asked.map((each) => each.leg);
-  const { body } = await driver.ask('late', { legs, arrival }, Limits.checkTimeoutMs);
+  const { body } = await driver.ask('late', { legs, arrival, stayMs: stayMsOf(asked) }, Limits.checkTimeoutMs);
   return body ? settle({ ...body, stops: [], asked }) : null;
 }
 

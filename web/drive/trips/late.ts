@@ -4,6 +4,12 @@ import { isOpen, lastUsed, statusOf, type ShownStop } from './model';
 
 const minuteMs = 60_000;
 
+/** Returns the first stop's length before any extension, so that no delay counts twice. */
+export function stayMsOf([stop]: readonly ShownStop[]): number | undefined {
+  const stayMs = Date.parse(stop?.planned?.reserved?.until ?? '') - Date.parse(stop?.window.from ?? '');
+  return stayMs > 0 ? stayMs : undefined;
+}
+
 /**
  * Returns the stops that a delay can change: those ahead, and one that was missed a short time ago.
  * A failed stop has to be replaced first, because the later ones depend on its replacement.

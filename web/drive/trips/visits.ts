@@ -1,10 +1,18 @@
 // Which of the driver's sessions belong to which stop. Nothing here does any IO.
+import { distanceM } from '../../shared/map/geo';
 import { idOf, type Progress } from '../charge/contract';
 import { Limits } from '../limits';
-import { isUsed, type ShownStop, type Trip } from './model';
+import { isUsed, type Route, type ShownStop, type Trip } from './model';
 
 export type Charge = Omit<Progress, 'cost'>;
 type SiteOf = (evse: string) => string;
+
+/** Whether the car may pass a stop's location on its way to an earlier via point. */
+function isOnWayBack({ from, vias }: Route, { planned }: ShownStop): boolean {
+  const at = planned?.at;
+  return vias.slice(0, planned?.viasBefore ?? 0).some((via) =>
+    !at || distanceM(from.at, at) + Limits.samePlaceM < distanceM(from.at, via.at));
+}
 
 /** Whether an ad hoc session can take the place of a stop at its location. */
 function fits({ itinerary }: Trip, stop: ShownStop, { startedAt, at, ended }: Charge): boolean {
@@ -24,6 +32,9 @@ function fits({ itinerary }: Trip, stop: ShownStop, { startedAt, at, ended }: Ch
   if (!route) {
     return !stop.canceledAt && Date.parse(stop.window.from) - Date.parse(at)
       <= (ended ? Limits.lateBeforeMs : Limits.earlyMaxMs);
+  }
+  if (isOnWayBack(route, stop) && Date.parse(stop.window.from) - Date.parse(at) > Limits.lateBeforeMs) {
+    return false;
   }
   const departureMs = Date.parse(route.departure);
   return startMs >= Math.max(departureMs - Limits.earlyMaxMs, Date.parse(route.plannedAt ?? route.departure));

@@ -67,6 +67,13 @@ internal static class CheckBodies
             return read;
         }
 
+        // The client asks about an extension that it has not made yet.
+        if (stop.Instead is null && (stop.Window.Until > leg.Window.Until
+            || stop.EnergyWh > leg.EnergyWh))
+        {
+            return read;
+        }
+
         // The client may not have learned yet that the leg was moved or extended.
         return read with
         {

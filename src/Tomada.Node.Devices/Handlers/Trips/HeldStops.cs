@@ -87,11 +87,14 @@ internal sealed class HeldStops(LedgerState state, Timestamp now, RetailPlan? pl
             Window = new(ChargingNow.Floor(from, GridMs), ChargingNow.Ceiling(until, GridMs)),
         };
         LegTermsBody terms = TripCosts.Preview(state, stop.Trip.Home, to, plan);
+        bool isCredited = state.Edition.CorrectsCharges
+            && NoShowPolicy.IsSameVisit(state, stop.Leg, to.Evse, to.Window);
 
         // The node rejects the move if the price changes before the driver confirms it.
         return new(
             stop.Id, StopAction.Move, FeeOf(stop),
-            to with { Tariff = terms.Tariff, Plan = terms.Plan }, terms.PriceCap, terms.NoShowFee);
+            to with { Tariff = terms.Tariff, Plan = terms.Plan }, terms.PriceCap, terms.NoShowFee,
+            Credited: isCredited ? true : null);
     }
 
     private Money FeeOf(HeldStop stop)

@@ -145,7 +145,8 @@ internal sealed class FeeCredits
             }
 
             state = view;
-            if (NoShowPolicy.ListReplacements(state, last).Take(1).ToArray() is not [var next])
+            LegId next = NoShowPolicy.ListReplacements(state, leg).LastOrDefault(leg);
+            if (next == last)
             {
                 break;
             }

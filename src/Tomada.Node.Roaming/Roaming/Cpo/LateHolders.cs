@@ -91,6 +91,7 @@ internal sealed class LateHolders(HandlerLedger ledger, CpoStore store, FeeCredi
         // A session can begin a lead time before its window.
         TimeWindow near = new(check.Start, new(check.Start.UnixMs + state.Rules.LeadMs + 1));
         state = IncludeFees(ledger.Archive.Include(state, check.Leg?.Trip), [check.Evse], near);
+        state = IncludeReplaced(state, NoShowPolicy.ListDisproved(state, check));
         return (state, [.. NoShowPolicy.ListDisproved(state, check)]);
     }
 
@@ -100,7 +101,24 @@ internal sealed class LateHolders(HandlerLedger ledger, CpoStore store, FeeCredi
         TimeWindow near = new(session.Start, new(session.Period.Until.UnixMs + state.Rules.LeadMs));
         state = ledger.Archive.Include(state, session.Grant?.InPlaceOf?.Trip);
         state = IncludeFees(state, location, near);
+        state = IncludeReplaced(state, NoShowPolicy.ListDisproved(state, session, location));
         return (state, [.. NoShowPolicy.ListDisproved(state, session, location)]);
+    }
+
+    /// <summary>Adds the archived trips that some legs have replaced.</summary>
+    private LedgerState IncludeReplaced(LedgerState state, IEnumerable<LegId> legs)
+    {
+        foreach (LegId leg in legs)
+        {
+            TripId? old = state.Trips[leg.Trip].Replaces;
+            while (old is { } id)
+            {
+                state = ledger.Archive.Include(state, id);
+                old = state.Trips.GetValueOrDefault(id)?.Replaces;
+            }
+        }
+
+        return state;
     }
 
     /// <summary>Adds the fees of a time that are archived, or have left the ledger.</summary>
