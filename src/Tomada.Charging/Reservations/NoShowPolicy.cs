@@ -111,7 +111,10 @@ public static class NoShowPolicy
             return null;
         }
 
-        return ListReplacements(state, id).Any(HasCome) ? credit : null;
+        LegId[] replacements = [.. ListReplacements(state, id)];
+        return replacements.Length > 0 && replacements.Union(ListOtherStops(state, id)).Any(HasCome)
+            ? credit
+            : null;
 
         // A driver whom the CPO has failed there could not come.
         bool HasCome(LegId next) => state.FindLeg(next) is { } leg
@@ -147,5 +150,26 @@ public static class NoShowPolicy
             ? leg.MovedFrom is not null
             : watch.Excuse != LegExcuse.None;
         return isExcused || watch.Denied is not null ? credit : null;
+    }
+
+    /// <summary>
+    /// Lists the journey's later legs at the same location. On a round trip, an ad hoc session can
+    /// count for either stop there.
+    /// </summary>
+    private static IEnumerable<LegId> ListOtherStops(LedgerState state, LegId id)
+    {
+        (Trip first, Leg old) = (state.Trips[id.Trip], state.FindLeg(id)!);
+        while (first.Replaces is { } before && state.Trips.ContainsKey(before))
+        {
+            first = state.Trips[before];
+        }
+
+        return
+            from planned in first.Legs.Select(leg => new LegId(first.Id, leg.Number))
+            from each in ListReplacements(state, planned).Prepend(planned)
+            let request = state.FindLeg(each)!.Request
+            where request.Window.From > old.Request.Window.From
+            where IsSameVisit(state, old, request.Evse, request.Window)
+            select each;
     }
 }

@@ -88,7 +88,8 @@ internal sealed class PlanSearch
         search.Add(new Label(
             journey.StateOfOrigin(0),
             journey.Query.Departure.UnixMs,
-            SlotFinder.GridUp(journey.Query.Departure).UnixMs,
+            SlotFinder.GridUp(new[] { journey.Query.Departure, journey.Query.WindowsFrom }.Max())
+                .UnixMs,
             journey.StartWh,
             0,
             0,

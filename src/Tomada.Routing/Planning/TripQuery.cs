@@ -48,6 +48,9 @@ public sealed record TripQuery
     /// <summary>When the car leaves.</summary>
     public required Timestamp Departure { get; init; }
 
+    /// <summary>No window starts before this time, nor before the departure.</summary>
+    public Timestamp WindowsFrom { get; init; }
+
     public required VehicleModel Vehicle { get; init; }
 
     /// <summary>Load beside the driver: 0 to 5,000 kg, default 0.</summary>

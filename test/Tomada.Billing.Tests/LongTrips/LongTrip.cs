@@ -1,5 +1,4 @@
 using Tomada.Primitives;
-using Tomada.Testing;
 using Tomada.Testing.Driver;
 
 namespace Tomada.Billing.Tests.LongTrips;

@@ -46,6 +46,21 @@ public sealed class LongTripTests
         Assert.True(failed.Length == 0, string.Join('\n', failed));
     }
 
+    [Theory]
+    [InlineData(197)]
+    [InlineData(1_135)]
+    [InlineData(2_077)]
+    [InlineData(2_163)]
+    [InlineData(2_343)]
+    [InlineData(11_071)]
+    [InlineData(11_266)]
+    [InlineData(12_176)]
+    public void A_trip_that_once_failed_has_no_fault(long seed)
+    {
+        Verdict verdict = Judge(LongTrip.Create(seed), isReleasedApp: false);
+        Assert.True(verdict.Faults.Count == 0, verdict.Trace);
+    }
+
     [Fact]
     public void The_judge_finds_the_faults_of_an_app_that_omits_weather_and_chargers()
     {

@@ -9,7 +9,6 @@ using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;
 using Tomada.Routing;
-using Tomada.Testing;
 using Leg = Tomada.Ledger.Leg;
 
 namespace Tomada.Billing.Tests.LongTrips;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;

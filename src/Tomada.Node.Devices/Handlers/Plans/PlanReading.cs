@@ -80,6 +80,7 @@ public static class PlanReading
             Vias = [.. (request.Via ?? []).Select(via => new ViaPlace(
                 Place("via", via.Place), TimeSpan.FromMilliseconds(via.StayMs ?? 0, 0)))],
             Departure = DepartureOf(request, now),
+            WindowsFrom = now.Plus(TripPlanLimits.ReserveWithin),
             Vehicle = request.BatteryWh is { } wh ? vehicle.WithBattery(wh) : vehicle,
             SpeedMaxKmh = request.SpeedMaxKmh ?? RoutingLimits.DefaultTopSpeedKmh,
             PayloadKg = request.PayloadKg ?? 0,

@@ -19,6 +19,12 @@ public static class TripPlanLimits
     public const int EdgesShownMax = 100;
 
     /// <summary>
+    /// Time to reserve a plan before its first window can begin. The ledger rejects a trip of
+    /// several legs after that.
+    /// </summary>
+    public static TimeSpan ReserveWithin { get; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>
     /// How long an occupied or blocked EVSE is assumed to stay unavailable, in addition to its
     /// reservations.
     /// </summary>
