@@ -30,7 +30,7 @@ internal sealed class PlanEndpoint(
     {
         _ = new ApiQuery(context);
         Reply reply = await RunAsync(context, await ReadAsync(context));
-        if (reply.Code == ReplyCode.Unavailable)
+        if (reply is { Code: ReplyCode.Unavailable, NoPlan: null })
         {
             throw new ApiProblemException(new(
                 StatusCodes.Status503ServiceUnavailable, "damaged", $"No plan: {reply.Why}."));
