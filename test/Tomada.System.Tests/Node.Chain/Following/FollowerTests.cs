@@ -141,7 +141,7 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
             Plan = (_, _) =>
             {
                 usesPool |= Thread.CurrentThread.IsThreadPoolThread;
-                finish.Wait(TimeSpan.FromSeconds(60));
+                finish.Wait(TimeSpan.FromSeconds(60), CancellationToken.None);
                 return Reply.Refused(new(Guid.CreateVersion7()), ReplyCode.NotFound, "no road");
             },
         });
