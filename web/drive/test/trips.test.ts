@@ -107,6 +107,9 @@ describe('a stop', () => {
 
   test('that was missed is not the next one', () => {
     expect(nextStop([stop('a/1', 8), stop('a/2', 10)], at(9))?.leg).toBe('a/2');
+    // A delay has moved the first stop, and extended the second.
+    const extended = stop('a/2', 9, { window: { from: iso(9), until: iso(12) } });
+    expect(nextStop([stop('b/1', 10), extended], at(9))?.leg).toBe('b/1');
   });
 
   test('names its late fee even while cancellation is free', () => {

@@ -1,6 +1,8 @@
 <script lang="ts">
   // Shows how the reservations of a trip would change, and sends the changes if the driver agrees.
   import { untrack, type Snippet } from 'svelte';
+  import { money } from '../../shared/format';
+  import { language } from '../../shared/reader';
   import { resource } from '../../shared/resource.svelte';
   import Dialog from '../../shared/ui/Dialog.svelte';
   import { driver } from '../driver.svelte';
@@ -46,6 +48,8 @@
   // The result of the previous choice must not be shown or sent while the new one loads.
   const offer = $derived(loaded.data?.asked === wish ? loaded.data : undefined);
   const possible = $derived(offer?.items.filter(({ result }) => 'terms' in result) ?? []);
+  const fees = $derived(possible.map(({ change }) => change.fee).filter(({ amount }) => amount > 0)
+    .map((fee) => money(fee, $language)).join(' + '));
   const isFine = $derived(offer?.checked && !offer.checked.problem && offer.items.length === 0);
 
   function send({ change, terms }: { change: Change; terms: Terms | undefined }) {
@@ -92,6 +96,11 @@
     <Outlook {journey} checked={offer.checked} {instead} />
   {:else}
     <Previewed data={undefined} error={loaded.error} />
+  {/if}
+  {#if possible.length > 1}
+    <p class:note={fees !== ''}>
+      {$t(fees === '' ? 'change.allFree' : 'change.allFees', { count: possible.length, price: fees })}
+    </p>
   {/if}
   {#each offer?.items ?? [] as { change, result, terms } (change.leg)}
     <ChangeFacts {change} {terms} />

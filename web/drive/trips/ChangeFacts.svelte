@@ -7,7 +7,7 @@
   import Charger from './Charger.svelte';
   import Facts from './Facts.svelte';
   import Offer from './Offer.svelte';
-  import { spotOf, zoneOf } from './places';
+  import { siteOf, spotOf, zoneOf } from './places';
   import type { Terms } from './terms';
   import { t } from './trips.texts';
 
@@ -25,6 +25,13 @@
     <h3>{spotOf(to ?? stop).name}</h3>
     <Charger evse={(to ?? stop).evse} />
     {#if text}<p>{$t(text, { time: $period(stop.window, zoneOf(stop)) })}</p>{/if}
+    {#if action === 'MOVE' && to && siteOf(to.evse) === siteOf(stop.evse)}
+      {#if to.evse !== stop.evse}
+        <p>{$t('change.otherCharger')}</p>
+      {:else if Date.parse(to.window.from) === Date.parse(stop.window.until)}
+        <p>{$t('change.early')}</p>
+      {/if}
+    {/if}
   </div>
   {#if fee.amount > 0}
     <p class="note">

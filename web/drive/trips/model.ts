@@ -274,9 +274,15 @@ export function nextStop<T extends AnyStop>(stops: readonly T[], nowMs: number):
   const open = stops.filter((each) => isOpen(each, nowMs));
   const ahead = open.filter((each) => stops.slice(stops.indexOf(each) + 1).every((later) => !isUsed(later)));
   // The app may not see a session at an unreserved stop, which must not hide a reservation's Start.
-  return stops.find((each) => statusOf(each, nowMs) === 'charging')
-    ?? ahead.find((each) => isReserved(each, nowMs) && Date.parse(each.window.from) <= nowMs)
-    ?? ahead[0] ?? open[0];
+  const reserved = ahead.find((each) => isReserved(each, nowMs));
+  const due = reserved && dueMs(reserved) <= nowMs ? reserved : undefined;
+  return stops.find((each) => statusOf(each, nowMs) === 'charging') ?? due ?? ahead[0] ?? open[0];
+}
+
+/** Returns when the driver can be at a stop. An extension for a delay leaves the window's start. */
+function dueMs({ window, planned }: Stop & { planned?: Planned | undefined }): number {
+  const addedMs = Date.parse(window.until) - Date.parse(planned?.reserved?.until ?? window.until);
+  return Date.parse(window.from) + addedMs;
 }
 
 /** Returns the chargers that could replace a stop: the node's after a fault, else the plan's. */

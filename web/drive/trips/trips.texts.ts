@@ -212,6 +212,19 @@ export const t = texts({
     'The no-show fee rises from {old} to {price}.',
     'A taxa de não comparecimento sobe de {old} para {price}.',
   ],
+  'change.otherCharger': ['This is another charger than before.', 'Este é outro carregador.'],
+  'change.early': [
+    'You can start as soon as you arrive, if the charger is free.',
+    'Você pode iniciar assim que chegar, se o carregador estiver livre.',
+  ],
+  'change.allFree': [
+    '{count} stops change. There is no fee if you confirm now.',
+    '{count} paradas mudam. Não há taxa se você confirmar agora.',
+  ],
+  'change.allFees': [
+    '{count} stops change, with late cancellation fees of up to {price}.',
+    '{count} paradas mudam, com taxas de cancelamento tardio de até {price}.',
+  ],
   'change.prices': ['Other prices apply, as shown below.', 'Valem outros preços, indicados abaixo.'],
   away: ['{distance} away', 'a {distance}'],
   'problem.failed': [
