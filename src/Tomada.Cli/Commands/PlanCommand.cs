@@ -133,6 +133,7 @@ internal static class PlanCommand
             ? positions.AddWays(query) with
             {
                 Currency = world.Currency,
+                WindowsFrom = default,
                 Departure = request.Departure ?? query.Departure,
             }
             : throw new UserException(ExitCodes.Usage, why);

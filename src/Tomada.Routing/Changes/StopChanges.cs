@@ -66,9 +66,7 @@ public static class StopChanges
     {
         // The holder of a reservation may start early while nobody else has the EVSE.
         Timestamp ready = car.Arrival.Plus(RoutingLimits.PlugIn);
-        Timestamp start = ready >= window.From || IsFree(own.Busy, ready, window.From)
-            ? ready
-            : window.From;
+        Timestamp start = IsFree(own.Busy, ready, window.From) ? ready : window.From;
         StopChoice kept = new(StopChange.Keep, own, window, start.Plus(own.Charging));
         if (kept.ChargeUntil.Plus(car.SlackMin) <= window.Until)
         {
