@@ -55,6 +55,7 @@ public sealed class LongTripTests
     [InlineData(11_071)]
     [InlineData(11_266)]
     [InlineData(12_176)]
+    [InlineData(500_631)]
     public void A_trip_that_once_failed_has_no_fault(long seed)
     {
         Verdict verdict = Judge(LongTrip.Create(seed), isReleasedApp: false);

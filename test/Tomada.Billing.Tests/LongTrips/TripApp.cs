@@ -62,9 +62,9 @@ internal sealed class TripApp(LongTrip trip, TripNetwork network, bool isRelease
             MixCurrencies = true,
         };
         Reply reply = network.Plan(_request);
-        if (km > 0 && reply.NoPlan is { } advice)
+        if (reply.NoPlan is { } advice && (km > 0 || advice.WaitMaxMs is not null))
         {
-            // On the way, the driver has no choice but to follow the advice.
+            // After a fault, or if others hold all chargers in range, only the advice can help.
             _request = advice.SpeedMaxKmh is { } slower
                 ? _request with { SpeedMaxKmh = slower }
                 : _request with { ReserveSocPermille = advice.ReserveSocPermille };
