@@ -98,7 +98,7 @@ async function driveTrip(
   await choose(page, 'From', 'Salvador');
   await choose(page, 'To', 'Praia do Forte');
   await page.getByLabel('Vehicle').selectOption('BYD Dolphin 44.9 kWh');
-  await page.getByLabel('Battery at departure').fill('20');
+  await page.getByLabel('Battery at departure').fill('30');
   await page.getByLabel('Battery on arrival').fill('60');
   await button(page, 'Find routes').click();
   await review(page);
