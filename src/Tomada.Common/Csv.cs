@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Tomada.Primitives;
 
 namespace Tomada.Common;
 
@@ -11,27 +12,25 @@ public static class Csv
 {
     public const string LineEnd = "\r\n";
 
+    /// <summary>Excel reads a file as UTF-8 only if it begins with this.</summary>
+    public const string ByteOrderMark = "\uFEFF";
+
     private const string FormulaStarts = "=+-@\t\r\n＝＋－＠";
 
     /// <summary>
-    /// Formats a row of ids, times and numbers, with its line end. Negative amounts stay numbers.
+    /// Formats a row with its line end. Text that a spreadsheet would run as a formula gets a
+    /// leading apostrophe (OWASP, CSV injection). A number never does, so pass numbers as numbers.
+    /// <see cref="Money"/> is a number with the decimals of its currency.
     /// </summary>
-    public static string Row(params ReadOnlySpan<object?> fields) => Join(fields, guard: false);
-
-    /// <summary>
-    /// Formats a row that may contain text from outside, with its line end. A field that a
-    /// spreadsheet would run as a formula gets a leading apostrophe (OWASP, CSV injection).
-    /// </summary>
-    public static string GuardedRow(params ReadOnlySpan<object?> fields) =>
-        Join(fields, guard: true);
-
-    private static string Join(ReadOnlySpan<object?> fields, bool guard)
+    public static string Row(params ReadOnlySpan<object?> fields)
     {
         StringBuilder row = new();
         for (int i = 0; i < fields.Length; i++)
         {
-            string text = Convert.ToString(fields[i], CultureInfo.InvariantCulture) ?? "";
-            if (guard && text.Length > 0 && FormulaStarts.Contains(text[0]))
+            object? field = fields[i] is Money money ? Display.Units(money) : fields[i];
+            string text = Convert.ToString(field, CultureInfo.InvariantCulture) ?? "";
+            bool isNumber = field is int or long or decimal;
+            if (!isNumber && text.Length > 0 && FormulaStarts.Contains(text[0]))
             {
                 text = "'" + text;
             }

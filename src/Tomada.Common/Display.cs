@@ -5,10 +5,14 @@ namespace Tomada.Common;
 
 /// <summary>
 /// Formats values for people. Times are in this machine's time zone, which <c>TZ</c> overrides.
-/// Files and JSON for programs do not use these forms.
+/// Files and JSON for programs use none of these forms but <see cref="Units"/>.
 /// </summary>
 public static class Display
 {
+    /// <summary>Converts minor units to units, keeping the currency's decimals.</summary>
+    public static decimal Units(Money money) =>
+        money.Amount * new decimal(1, 0, 0, false, (byte)money.Currency.Exponent);
+
     /// <summary>Formats a date and time, such as "2026-12-26 12:25".</summary>
     public static string Time(Timestamp time) => Time(time.ToDateTimeOffset());
 

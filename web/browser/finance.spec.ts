@@ -164,7 +164,7 @@ test('a session names the driver, and a third company decides its dispute on the
   await open(page, emsp, search);
   await expect(listed).toContainText(/R\$1\.50.*Credited/s);
   const [header = '', ...lines] = (await download(page, 'Export CSV')).split('\r\n');
-  expect(header).toContain('driver,driverName');
+  expect(header).toMatch(/^\uFEFFkind,.*driver,driverName/);
   expect(header).toContain('energyWh,amount,originalAmount,currency');
   const line = found(lines.find((each) => each.includes(row.id)));
   expect(line).toContain(`,${row.driver ?? ''},`);

@@ -146,9 +146,9 @@ internal static class CdrsCommand
             Dispute? dispute = disputes.GetValueOrDefault(each.Session);
             text.Append(Common.Csv.Row(
                 each.Session, each.Home, each.Owner, each.Evse, each.Period.From, each.Period.Until,
-                each.EnergyWh, StatementCsv.Plain(each.Total), each.Total.Currency,
+                each.EnergyWh, each.Total, each.Total.Currency,
                 each.State.ToString().ToUpperInvariant(), each.SettledIn ?? dispute?.ChargedIn,
-                StatementCsv.Plain(OwedFor(each, dispute))));
+                OwedFor(each, dispute)));
         }
 
         return text.ToString();

@@ -5,7 +5,6 @@ using Tomada.Api.Control;
 using Tomada.Cli.Clearing;
 using Tomada.Common;
 using Tomada.Primitives;
-using Tomada.Settlement.Statements;
 
 namespace Tomada.Cli.Sessions;
 
@@ -111,8 +110,7 @@ internal static class DriverSessionsCommand
 
     private static string CsvRow(DriverSessionAnswer each) => Csv.Row(
         each.Authorization, each.Cdr, each.Evse, each.Driver, each.Card, each.StartedAt, each.At,
-        each.EnergyWh, StatementCsv.Plain(each.Price), each.Price.Currency, each.State,
-        each.Review);
+        each.EnergyWh, each.Price, each.Price.Currency, each.State, each.Review);
 
     private static string TableRow(DriverSessionAnswer each) => Row(
         Display.Time(each.StartedAt), each.Evse, each.Driver ?? "-",

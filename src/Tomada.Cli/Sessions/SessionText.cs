@@ -6,7 +6,6 @@ using Tomada.Api.Control;
 using Tomada.Cli.Publish;
 using Tomada.Common;
 using Tomada.Primitives;
-using Tomada.Settlement.Statements;
 
 namespace Tomada.Cli.Sessions;
 
@@ -138,12 +137,10 @@ internal static class SessionText
     public static string Csv(IEnumerable<CpoSessionAnswer> sessions) =>
         "id,state,evse,connector,home,free,from,until,energyWh,cost,currency,cdr,review,note,"
         + "remaining\r\n"
-        + string.Concat(sessions.Select(each => Common.Csv.GuardedRow(
+        + string.Concat(sessions.Select(each => Common.Csv.Row(
             each.Id, each.State, each.Evse, each.Connector, each.Home, each.Free ? "true" : "false",
-            each.StartedAt, each.LastAt, each.EnergyWh,
-            each.Cost is { } cost ? StatementCsv.Plain(cost) : null, each.Cost?.Currency, each.Cdr,
-            each.Review, each.Note,
-            each.Remaining is { } left ? StatementCsv.Plain(left) : null)));
+            each.StartedAt, each.LastAt, each.EnergyWh, each.Cost, each.Cost?.Currency, each.Cdr,
+            each.Review, each.Note, each.Remaining)));
 
     private static string PayerOf(CpoSessionAnswer session) =>
         session.Home ?? (session.Free ? "free" : "none");

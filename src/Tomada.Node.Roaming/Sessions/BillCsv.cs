@@ -1,6 +1,5 @@
 using Tomada.Charging;
 using Tomada.Common;
-using Tomada.Settlement.Statements;
 
 namespace Tomada.Node.Sessions;
 
@@ -14,14 +13,10 @@ internal static class BillCsv
     public static string Format(BillLine line)
     {
         DriverSale sale = line.Sale;
-        string texts = Csv.GuardedRow(
+        return Csv.Row(
             line.Id, line.Corrects, line.BookedAt, sale.Kind, sale.Charge, sale.Driver,
             sale.DriverName, sale.Card, sale.Plan, sale.Evse.Company, sale.Location, sale.Evse,
-            sale.StartedAt);
-
-        // The guard against formulas would turn a negative amount into text.
-        return texts[..^Csv.LineEnd.Length] + "," + Csv.Row(
-            line.EnergyWh, StatementCsv.Plain(line.Net), StatementCsv.Plain(line.Tax),
-            StatementCsv.Plain(line.Net + line.Tax), line.Net.Currency);
+            sale.StartedAt, line.EnergyWh, line.Net, line.Tax, line.Net + line.Tax,
+            line.Net.Currency);
     }
 }

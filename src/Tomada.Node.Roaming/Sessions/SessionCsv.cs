@@ -1,7 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Primitives;
-using Tomada.Settlement.Statements;
 
 namespace Tomada.Node.Sessions;
 
@@ -17,14 +16,11 @@ internal static class SessionCsv
     {
         Money? total = RetailRows.DriverTotal(row, self);
         RetailAnswer? retail = total is null ? null : row.Retail;
-        return Csv.GuardedRow(
+        return Csv.Row(
             row.Kind, row.Id, row.State, row.Emsp, row.Cpo, row.Driver, row.DriverName, row.Card,
             row.Location, row.Evse, row.StartedAt, row.State == "CHARGING" ? null : row.At,
-            row.EnergyWh, Decimal(row.Amount), Decimal(row.OriginalAmount), row.Amount?.Currency,
-            row.Period, row.PlanMissing ? "?" : row.Retail?.Plan, Decimal(retail?.Net),
-            Decimal(retail?.Tax), Decimal(total), Decimal(retail?.Margin));
+            row.EnergyWh, row.Amount, row.OriginalAmount, row.Amount?.Currency, row.Period,
+            row.PlanMissing ? "?" : row.Retail?.Plan, retail?.Net, retail?.Tax, total,
+            retail?.Margin);
     }
-
-    private static string? Decimal(Money? amount) =>
-        amount is { } known ? StatementCsv.Plain(known) : null;
 }

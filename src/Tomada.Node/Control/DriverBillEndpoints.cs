@@ -29,7 +29,7 @@ internal sealed class DriverBillEndpoints(DriverBills bills, LedgerClient ledger
             HttpMethods.Get,
             new("/driver-bills/file", "getDriverBillFile", StaffRole.Look,
                 "Download those charges and corrections as CSV. A past month never changes.",
-                s_month, s_restored),
+                s_month, s_restored, CsvDownload.Bom),
             new ControlBodies(null, typeof(string), MediaTypeNames.Text.Csv),
             context => self().SendFileAsync(context));
     }
@@ -55,9 +55,7 @@ internal sealed class DriverBillEndpoints(DriverBills bills, LedgerClient ledger
 
         bool isFinal = await bills.CloseAsync(month, context.RequestAborted);
         string name = $"{ledger.Self}-driver-bills-{month}{(isFinal ? "" : "-draft")}.csv";
-        context.Response.ContentType = "text/csv; charset=utf-8";
-        context.Response.Headers.ContentDisposition = $"attachment; filename={name}";
-        await context.Response.WriteAsync(BillCsv.Header, context.RequestAborted);
+        await CsvDownload.BeginAsync(context, name, BillCsv.Header);
         foreach (BillLine[] lines in bills.List(month).Chunk(SessionHistoryLimits.RecordsPerPage))
         {
             await context.Response.WriteAsync(

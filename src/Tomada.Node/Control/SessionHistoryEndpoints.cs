@@ -87,7 +87,7 @@ internal sealed class SessionHistoryEndpoints(
             HttpMethods.Get,
             new("/session-history/file", "getSessionFile", StaffRole.Look,
                 "Download the same sessions as CSV, with the company's own drivers named.",
-                [.. s_filters]),
+                [.. s_filters, CsvDownload.Bom]),
             new ControlBodies(null, typeof(string), MediaTypeNames.Text.Csv),
             context => self().SendFileAsync(context));
         routes.Get(
@@ -163,9 +163,7 @@ internal sealed class SessionHistoryEndpoints(
         SessionHistoryAnswer page =
             await ReadPageAsync(context, SessionCursor.First, isThorough: true);
         string name = $"{ledger.Self}-sessions{(page.Complete ? "" : "-incomplete")}.csv";
-        context.Response.ContentType = "text/csv; charset=utf-8";
-        context.Response.Headers.ContentDisposition = $"attachment; filename={name}";
-        await context.Response.WriteAsync(SessionCsv.Header, context.RequestAborted);
+        await CsvDownload.BeginAsync(context, name, SessionCsv.Header);
         while (true)
         {
             await context.Response.WriteAsync(

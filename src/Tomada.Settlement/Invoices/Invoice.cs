@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Settlement.Invoices;
@@ -74,7 +75,7 @@ internal sealed record InvoiceLine(
         * (Net.Amount < 0 || (Net.Amount == 0 && Corrects is not null) ? -1 : 1);
 
     /// <summary>The average price, with enough decimals to give back the net amount.</summary>
-    public decimal Price => Math.Round(Math.Abs(Invoice.Units(Net) / Quantity), 10);
+    public decimal Price => Math.Round(Math.Abs(Display.Units(Net) / Quantity), 10);
 }
 
 /// <summary>The tax of one category, rounded once (BR-CO-17).</summary>
@@ -152,14 +153,10 @@ internal sealed record Invoice(
         }
     }
 
-    /// <summary>Converts minor units to units, keeping the currency's decimals.</summary>
-    public static decimal Units(Money money) =>
-        money.Amount * new decimal(1, 0, 0, false, (byte)money.Currency.Exponent);
-
     public bool IsWithin(string country) => Seller.Country == country && Buyer.Country == country;
 
     /// <summary>Returns an amount as the document shows it.</summary>
-    public decimal Shown(Money money) => Units(money with { Amount = Sign * money.Amount });
+    public decimal Shown(Money money) => Display.Units(money with { Amount = Sign * money.Amount });
 
     /// <summary>Returns the name of a line, with the invoice that it corrects.</summary>
     public string NameOf(InvoiceLine line) => line.Corrects is { } period

@@ -93,9 +93,8 @@ internal sealed class InvoiceCharges(InvoiceKey key, Spool? spool)
             : (1, signed);
         _annex.Add(Csv.Row(
             EnumNames.UpperSnake(line.Kind.ToString()), line.Id, line.Evse, line.Time,
-            signed.EnergyWh, category.Code, category.Percent, Invoice.Units(signed.Net),
-            Invoice.Units(signed.Tax), Invoice.Units(signed.Total), key.Currency, corrects,
-            line.Entry));
+            signed.EnergyWh, category.Code, category.Percent, signed.Net, signed.Tax, signed.Total,
+            key.Currency, corrects, line.Entry));
     }
 
     /// <summary>Writes the list of charges as CSV.</summary>

@@ -56,15 +56,14 @@ internal static class NotaFiscalCsv
             file.Write(Csv.Row(
                 place?.LatitudeE6 / 1_000_000m, place?.LongitudeE6 / 1_000_000m,
                 row.Sum(each => each.Value.Count), sum.EnergyWh * 0.001m,
-                Invoice.Units(sum.EnergyNet), Invoice.Units(sum.Net - sum.EnergyNet),
-                row.Key.TaxPercent, Invoice.Units(sum.Tax), Invoice.Units(sum.Total),
+                sum.EnergyNet, sum.Net - sum.EnergyNet, row.Key.TaxPercent, sum.Tax, sum.Total,
                 invoice.Currency));
         }
     }
 
-    /// <summary>Guards text against formulas. Negative numbers must stay out of it.</summary>
+    /// <summary>Also guards text for spreadsheets that split at semicolons.</summary>
     private static string Texts(params object?[] fields) =>
-        StatementCsv.GuardSplit(Csv.GuardedRow(fields)[..^Csv.LineEnd.Length], ';') + ",";
+        StatementCsv.GuardSplit(Csv.Row(fields)[..^Csv.LineEnd.Length], ';') + ",";
 
     private static string Day(DateOnly day) => day.ToString("O", CultureInfo.InvariantCulture);
 

@@ -23,7 +23,7 @@ public sealed partial class StatementCsv : IStatementFile
     {
         (_statement, _options) = (statement, options);
         _file = new StreamWriter(file, new UTF8Encoding(false), BufferChars, leaveOpen: true);
-        _file.Write(options.HasDecimalComma ? "\uFEFF" : "");
+        _file.Write(options.HasDecimalComma ? Csv.ByteOrderMark : "");
         if (options.Report == StatementReport.Lines)
         {
             _file.Write(Format(StatementTables.LineColumns));
@@ -100,7 +100,7 @@ public sealed partial class StatementCsv : IStatementFile
     /// <summary>Always quotes, because a spreadsheet may split at either separator.</summary>
     private static string Quote(string text)
     {
-        string field = Csv.GuardedRow(text)[..^Csv.LineEnd.Length];
+        string field = Csv.Row(text)[..^Csv.LineEnd.Length];
         return field.StartsWith('"') ? field : $"\"{field}\"";
     }
 }

@@ -170,7 +170,7 @@ internal sealed class SheetEndpoints(
         StaffGuard.SetLogSubject(context, Display.Count(report.ChangedRows, "station"));
         string[] urls = chargers.AddressesOf(stations.Access.Select(each => each.Station));
         string access = string.Concat(stations.Access
-            .Zip(urls, (each, url) => Csv.GuardedRow(each.Station.Id, url, each.Password))
+            .Zip(urls, (each, url) => Csv.Row(each.Station.Id, url, each.Password))
             .Prepend(Csv.Row(
                 report.Word("Station", "Estação"), "URL", report.Word("Password", "Senha"))));
         return new SheetImportAnswer(run.Start(ledger.Wall, report.Changes, StoreAsync), access);

@@ -48,7 +48,7 @@ internal sealed class TextExport : IExportFile
     private static void WriteCsv(IBufferWriter<byte> to, BlockView block, EntryView entry)
     {
         ExportRow row = ExportRow.Of(block, entry);
-        string line = Tomada.Common.Csv.GuardedRow(
+        string line = Tomada.Common.Csv.Row(
             row.Index, row.Height, row.Time, row.Id, row.Company, row.Kind, row.Lane, row.Number,
             row.ValidUntil, row.Outcome, row.Reason, row.Body, row.Effects);
         Encoding.UTF8.GetBytes(line, to);

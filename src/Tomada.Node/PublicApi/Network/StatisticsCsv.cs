@@ -20,12 +20,12 @@ internal static class StatisticsCsv
         foreach (DaySum sum in sums)
         {
             (string? unit, string description) = Describe(sum.Measure);
-            string? amount = null;
+            decimal? amount = null;
             if (unit is null)
             {
                 decimal minorUnit = new(1, 0, 0, false, (byte)Currency.Parse(sum.Unit).Exponent);
                 unit = string.Create(CultureInfo.InvariantCulture, $"{minorUnit} {sum.Unit}");
-                amount = (sum.Value * minorUnit).ToString(CultureInfo.InvariantCulture);
+                amount = sum.Value * minorUnit;
             }
 
             text.Append(Csv.Row(

@@ -174,7 +174,7 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
 
     private PriceLine Line(PriceDimension type, long cost, int? rate) => new(
         type, null, 0, s_ended, 20_000, 20_000, 1, rate * 10_000,
-        (long)(Invoice.Units(Money(cost)) * 1_000_000));
+        (long)(Display.Units(Money(cost)) * 1_000_000));
 
     private StatementItemAnswer Add(int period, StatementItemAnswer claim)
     {

@@ -25,7 +25,7 @@
             {/each}
           </select>
         </label>
-        <a class="button" href={urlOf('/driver-bills/file', { month, restored: mayRepeat })} download>
+        <a class="button" href={urlOf('/driver-bills/file', { month, restored: mayRepeat, bom: true })} download>
           <Download aria-hidden="true" />{$t('export')}
         </a>
       </div>

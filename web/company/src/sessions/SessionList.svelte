@@ -116,7 +116,7 @@
       <option value="all">{$t('range.all')}</option>
     </select>
   </label>
-  <a class="button" href="/control/v1/session-history/file?{query}" download>
+  <a class="button" href="/control/v1/session-history/file?bom=true&{query}" download>
     <Download aria-hidden="true" />{$t('export')}
   </a>
 </div>
