@@ -148,12 +148,12 @@ public sealed record OverviewAnswer(
     int Reservations, int OffersExpiring, int OffersExpired, EvseProblemAnswer[] Problems,
     int WithoutStation, Timestamp? CountedSince = null);
 
-/// <summary>The sessions at this company's EVSEs on one day, in UTC.</summary>
-/// <param name="Day">The start of the day.</param>
-/// <param name="Sessions">The number of sessions.</param>
+/// <summary>One day in the time zone of the network's periods, or else in UTC.</summary>
+/// <param name="Day">Its date, as the start of that date in UTC.</param>
+/// <param name="Sessions">The sessions that started at this company's EVSEs on that day.</param>
 /// <param name="EnergyWh">Their energy, in Wh.</param>
-/// <param name="Revenue">Their total for each currency, plus the no-show fees and penalties that
-/// the company is owed, less the credits of that day.</param>
+/// <param name="Revenue">What their payers owe with tax, plus the no-show fees and penalties that
+/// the company is owed, less the credits and rebates of that day.</param>
 /// <param name="RoamingRevenue">The part of it that other companies owe.</param>
 public sealed record OverviewDayAnswer(
     Timestamp Day, long Sessions, long EnergyWh, Money[] Revenue, Money[] RoamingRevenue);

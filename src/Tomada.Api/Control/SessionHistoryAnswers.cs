@@ -56,6 +56,14 @@ public sealed record SessionRowAnswer(
     /// <summary>The number of the card that started the session.</summary>
     public long? Card { get; init; }
 
+    /// <summary>The roaming partner that pays. `emsp` is then this company, which authorized the
+    /// session for it.</summary>
+    public string? Partner { get; init; }
+
+    /// <summary>What the payer owes after all credits: an own driver, a roaming partner or another
+    /// member. Null if nobody pays, or if the amount is unknown.</summary>
+    public Money? Billed { get; init; }
+
     /// <summary>What an own driver pays under a retail plan; null without a plan.</summary>
     public RetailAnswer? Retail { get; init; }
 
@@ -91,7 +99,7 @@ public sealed record SessionHistoryAnswer(SessionRowAnswer[] Items, bool Complet
 /// <param name="PlansMissing">The rows whose plan is unknown, and that are not in `billed`.</param>
 /// <param name="Billed">What the company's own drivers pay, with tax.</param>
 /// <param name="Margin">The margin of retail plans, without tax and rebates.</param>
-/// <param name="Receivable">What other companies owe this one.</param>
+/// <param name="Receivable">What other members and roaming partners owe this company.</param>
 /// <param name="Payable">What this company owes others.</param>
 /// <param name="Complete">False if this node lacks a part of the history.</param>
 public sealed record SessionTotalsAnswer(

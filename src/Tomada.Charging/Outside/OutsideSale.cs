@@ -24,14 +24,4 @@ public sealed record OutsideSale(
         .Field(6, "isReverseCharged", x => x.IsReverseCharged, Codecs.Bool);
 
     public TaxPart Sum => Parts.Aggregate((sum, each) => sum.Plus(each))!;
-
-    public OutsideSale UnderReverseCharge() => this with
-    {
-        Parts = [Sum with { RateMicros = null, Tax = Money.Zero(Sum.Tax.Currency) }],
-        IsReverseCharged = true,
-    };
-
-    /// <summary>Returns whether both give the same invoice line.</summary>
-    public bool BillsSameAs(OutsideSale? other) =>
-        Party == other?.Party && Parts.SequenceEqual(other.Parts);
 }

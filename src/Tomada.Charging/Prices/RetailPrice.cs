@@ -12,6 +12,9 @@ public sealed record RetailPrice(Money Original, TaxPart Owed, Money Margin)
 {
     public Money Total => Owed.Total;
 
+    /// <summary>What is owed at each tax rate.</summary>
+    public ImmutableArray<TaxPart> Parts { get; init; } = [];
+
     /// <summary>Computes every retail amount: estimates, maximums, live costs, bills and fees.
     /// </summary>
     /// <param name="rule">The plan's rule; null for the list price.</param>
@@ -22,13 +25,7 @@ public sealed record RetailPrice(Money Original, TaxPart Owed, Money Margin)
     /// retail price falls by the same share, as after a credit.</param>
     public static RetailPrice Of(
         PriceRule? rule, ImmutableArray<TaxPart> list, Money? maximum = null,
-        Money? remaining = null, (ImmutableArray<TaxPart> Full, Money Asked)? lowered = null) =>
-        Split(rule, list, maximum, remaining, lowered).Price;
-
-    /// <summary>Does the same, and also returns what is owed at each tax rate.</summary>
-    public static (RetailPrice Price, ImmutableArray<TaxPart> Parts) Split(
-        PriceRule? rule, ImmutableArray<TaxPart> list, Money? maximum, Money? remaining,
-        (ImmutableArray<TaxPart> Full, Money Asked)? lowered)
+        Money? remaining = null, (ImmutableArray<TaxPart> Full, Money Asked)? lowered = null)
     {
         Money listTotal = Repricing.TotalOf(list);
 
@@ -54,7 +51,10 @@ public sealed record RetailPrice(Money Original, TaxPart Owed, Money Margin)
 
         ImmutableArray<TaxPart> left = Credited(retail);
         TaxPart owed = Sum(left);
-        return (new(Repricing.TotalOf(retail), owed, owed.Net - Sum(Credited(list)).Net), left);
+        return new(Repricing.TotalOf(retail), owed, owed.Net - Sum(Credited(list)).Net)
+        {
+            Parts = left,
+        };
 
         // Nothing remains of a withdrawn session, even if its list price was 0.
         ImmutableArray<TaxPart> Credited(ImmutableArray<TaxPart> parts) =>

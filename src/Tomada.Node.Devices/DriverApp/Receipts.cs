@@ -49,6 +49,11 @@ internal sealed class Receipts(
         _ => "BILLED",
     };
 
+    private static LegId LegOf(SessionRowAnswer row, SessionSources sources) =>
+        Digest.TryParse(row.Id, out Digest local)
+            ? sources.Cpo!.Find(local)!.Voucher!.Leg
+            : ChargeId.Parse(row.Id).Leg;
+
     private static Timestamp? ReadTime(HttpRequest request, string name) =>
         long.TryParse(request.Query[name], CultureInfo.InvariantCulture, out long ms)
             ? new Timestamp(Math.Max(0, ms))
@@ -63,13 +68,12 @@ internal sealed class Receipts(
 
         const int max = DriverAppLimits.ReceiptsMax;
         SessionSources sources = records();
-        RetailRows retail = new(sources);
         SessionQuery query = new(from, until, Driver: driver);
         List<AppReceipt> found = [];
         for (SessionCursor page = SessionCursor.First; !page.IsEnd && found.Count <= max;)
         {
             SessionHistoryAnswer rows = new SessionHistory(sources, query).Read(page, horizonMs: 0);
-            found.AddRange(rows.Items.Select(row => Describe(row, retail.LegOf(row)!.Value)));
+            found.AddRange(rows.Items.Select(row => Describe(row, LegOf(row, sources))));
             page = rows.Next is null ? default : SessionCursor.Parse(rows.Next);
         }
 
@@ -112,14 +116,14 @@ internal sealed class Receipts(
             return null;
         }
 
-        (SessionDescriber describer, RetailRows retail) = (new(sources), new(sources));
+        SessionDescriber describer = new(sources);
         SessionRowAnswer? row = session is { Voucher: not null, HasStarted: true }
             ? describer.Describe(session)
             : (sources.History.Trip(leg.Trip) is { } trip ? describer.Describe(trip) : [])
-                .LastOrDefault(each => each.Kind != "PENALTY" && retail.LegOf(each) == leg);
+                .LastOrDefault(each => each.Kind != "PENALTY" && LegOf(each, sources) == leg);
         if (row is not null)
         {
-            return Describe(retail.Add(row), leg);
+            return Describe(row, leg);
         }
 
         return session is { HasStarted: true } ? Describe(session) : null;
@@ -139,7 +143,7 @@ internal sealed class Receipts(
         return new AppReceipt(
             leg.ToString(), Place.Of(ledger.State(), EvseId.Parse(row.Evse)),
             row.StartedAt.ToString(), row.At.ToString(), row.EnergyWh,
-            AppAmount.Of(RetailRows.DriverEstimate(row, ledger.Self)), StateOf(row),
+            AppAmount.Of(row.Billed), StateOf(row),
             IsReserved: row.Kind != "AD_HOC", CardOf(session), hasCdr ? row.Id : null)
         {
             IsFee = isFee ? true : null,

@@ -2,7 +2,8 @@ using Tomada.Api.Control;
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Devices;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
@@ -11,7 +12,8 @@ namespace Tomada.Node.Evses;
 
 /// <summary>Computes the figures of the dashboard.</summary>
 internal sealed class Overview(
-    UptimeReport report, HistoryReader history, CpoService cpo, LedgerClient ledger)
+    UptimeReport report, HistoryReader history, Bookkeeper keeper, SessionRecords records,
+    LedgerClient ledger)
 {
     public async Task<OverviewAnswer> ReadAsync(
         EvseMonitor monitor, int days, CancellationToken stop)
@@ -19,8 +21,9 @@ internal sealed class Overview(
         UptimeAnswer? own = Array.Find(
             report.Read(history.Current, days).Companies, each => each.Company == ledger.Self);
         int? uptime = Permille(new(own?.OfferedMs ?? 0, own?.OutageMs ?? 0));
-        Timestamp? since = RevenueRows.CountedSince(history.Current);
-        OverviewDayAnswer[] sums = ReadDays(DayRows.DayOf(ledger.Now()), 2 * days);
+        (OverviewDayAnswer[] sums, bool isComplete) = await JournalDashboard.ReadAsync(
+            keeper, records.In(history.Current), ledger.Now(), 2 * days, stop);
+        Timestamp? since = isComplete ? RevenueRows.CountedSince(history.Current) : ledger.Now();
         return await monitor.ReadAsync(
             seen => Describe(seen, monitor.History, sums, uptime) with { CountedSince = since },
             stop);
@@ -33,34 +36,6 @@ internal sealed class Overview(
     public static int? Permille(EvseUptime time) => time.OfferedMs == 0
         ? null
         : (int)((Int128)(time.OfferedMs - time.OutageMs) * 1_000 / time.OfferedMs);
-
-    /// <summary>Adds the sessions that stay off the ledger to the sums of the CDRs.</summary>
-    internal static OverviewDayAnswer[] Days(
-        int first, int count, IEnumerable<DaySum> cdrs, IEnumerable<RecordedDay> recorded)
-    {
-        ILookup<(int Day, DayMeasure Measure), DaySum> sums =
-            cdrs.ToLookup(each => (each.Day, each.Measure));
-        ILookup<int, RecordedDay> own = recorded.ToLookup(each => each.Day);
-        return
-        [
-            .. Enumerable.Range(first, count).Select(day => new OverviewDayAnswer(
-                new Timestamp(day * DayRows.DayMs),
-                Sum(day, DayMeasure.Sessions) + own[day].Sum(each => each.Sessions),
-                Sum(day, DayMeasure.EnergyWh) + own[day].Sum(each => each.EnergyWh),
-                [
-                    .. Amounts(day, DayMeasure.Revenue)
-                        .Concat(own[day].Select(each => each.Revenue).OfType<Money>())
-                        .GroupBy(each => each.Currency)
-                        .Select(same => new Money(same.Sum(each => each.Amount), same.Key)),
-                ],
-                [.. Amounts(day, DayMeasure.RoamingRevenue)])),
-        ];
-
-        long Sum(int day, DayMeasure measure) => sums[(day, measure)].Sum(each => each.Value);
-
-        IEnumerable<Money> Amounts(int day, DayMeasure measure) =>
-            sums[(day, measure)].Select(each => new Money(each.Value, Currency.Parse(each.Unit)));
-    }
 
     private static OverviewAnswer Describe(
         EvseSnapshot seen, StatusHistory statuses, OverviewDayAnswer[] days, int? uptime)
@@ -95,14 +70,4 @@ internal sealed class Overview(
 
     private static IEnumerable<OwnEvse> ListProblems(IEnumerable<OwnEvse> evses) => EvseSnapshot
         .Problems.SelectMany(status => evses.Where(each => EvseSnapshot.StatusOf(each) == status));
-
-    private OverviewDayAnswer[] ReadDays(int today, int count)
-    {
-        int first = today - count + 1;
-        return Days(
-            first, count,
-            history.Current.Read(connection => DayRows.ReadSums(connection, first, today))
-                .Where(each => each.Company == ledger.Self),
-            cpo.Store.SumRecorded(first, today));
-    }
 }

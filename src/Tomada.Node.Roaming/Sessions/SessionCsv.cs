@@ -14,7 +14,7 @@ internal static class SessionCsv
 
     public static string Format(SessionRowAnswer row, CompanyId self)
     {
-        Money? total = RetailRows.DriverTotal(row, self);
+        Money? total = SessionDescriber.RetailTotalOf(row, self);
         RetailAnswer? retail = total is null ? null : row.Retail;
         return Csv.Row(
             row.Kind, row.Id, row.State, row.Emsp, row.Cpo, row.Driver, row.DriverName, row.Card,

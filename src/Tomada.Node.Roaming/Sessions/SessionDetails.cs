@@ -93,7 +93,7 @@ internal sealed class SessionDetails(
             Cdr = trip.Cdrs.FirstOrDefault(each => each.Session == id.Session),
             Price = trip.Prices.FirstOrDefault(each => each.Session == id.Session),
             Fee = trip.Broken.FirstOrDefault(each => (ChargeId)each.Leg == id),
-            Dispute = SessionDescriber.DisputeOf(trip, id),
+            Dispute = ChargeFinder.DisputeOf(trip, id),
         };
     }
 
@@ -105,7 +105,7 @@ internal sealed class SessionDetails(
             : null;
         ReportCharge charge = report.Reported.Report;
         return new SessionDetailAnswer(
-            _describer.Describe(cdr, report.Dispute),
+            _describer.Describe(report),
             ReadingsOf(new ReportedPeriods(charge.Periods, charge.End)))
         {
             Cdr = cdr,
@@ -150,7 +150,6 @@ internal sealed class SessionDetails(
 
         return detail with
         {
-            Session = new RetailRows(sources).Add(detail.Session),
             MaxPowerW = evse?.Published.Connectors.Max(each => each.MaxPowerW),
             AutomaticReason = AutomaticReasonOf(detail.Dispute),
             Disputable = DisputableCharges.List(

@@ -23,7 +23,7 @@ internal sealed class SessionHistory(
 
     private readonly int _tripsMax = pageSize;
     private readonly Dictionary<LegId, DriverSession> _known = [];
-    private readonly List<SessionRowAnswer> _rows = [];
+    private readonly List<CompanyCharge> _charges = [];
 
     /// <summary>The ad hoc sessions that one page reads for each role.</summary>
     public int Limit { get; init; } = pageSize;
@@ -34,7 +34,7 @@ internal sealed class SessionHistory(
 
     private SessionSources Sources => field ??= sources with { Known = _known };
 
-    private SessionDescriber Describer => field ??= new(Sources);
+    private ChargeFinder Finder => field ??= new(Sources);
 
     /// <summary>Reads one page. Call it once.</summary>
     /// <param name="at">The page.</param>
@@ -46,13 +46,16 @@ internal sealed class SessionHistory(
             at.Trips == 0 ? 0 : AddTrips(at.Trips, horizonMs),
             at.Drivers == 0 || query.IsFees ? 0 : AddDrivers(at.Drivers),
             at.Evses == 0 || query.IsFees || query.Driver is not null ? 0 : AddVisitors(at.Evses));
+        SessionDescriber describer = new(Sources);
         return new SessionHistoryAnswer(
             [
-                .. _rows.Where(each => query.Matches(each, sources))
-                    .OrderByDescending(each => each.StartedAt)
-                    .Select(new RetailRows(Sources).Add),
+                .. from charge in _charges
+                   let row = describer.Name(charge)
+                   where query.Matches(row, sources)
+                   orderby row.StartedAt descending
+                   select describer.Price(row, charge),
             ],
-            sources.History.Index.From(HistoryPart.Retired) <= 1,
+            sources.IsComplete,
             next.IsEnd ? null : next.ToString());
     }
 
@@ -84,7 +87,7 @@ internal sealed class SessionHistory(
             if (trip.Trip.Home == sources.Self
                 || trip.Trip.Legs.Any(leg => leg.Request.Evse.Company == sources.Self))
             {
-                _rows.AddRange(Describer.Describe(trip));
+                _charges.AddRange(Finder.Of(trip));
             }
         }
 
@@ -101,8 +104,8 @@ internal sealed class SessionHistory(
             + marginMs;
         IEnumerable<TripId> billed =
             sources.Emsp?.Reserved(driver, fromMs, untilMs).Select(each => each.Leg.Trip) ?? [];
-        _rows.AddRange(sources.TripsOf(driver).Union(billed).Select(sources.History.Trip)
-            .OfType<RetiredTrip>().SelectMany(Describer.Describe));
+        _charges.AddRange(sources.TripsOf(driver).Union(billed).Select(sources.History.Trip)
+            .OfType<RetiredTrip>().SelectMany(Finder.Of));
     }
 
     private long AddDrivers(long before)
@@ -111,7 +114,7 @@ internal sealed class SessionHistory(
         List<DriverSession> found = sources.Emsp?.List(
             new DriverFilter(query.Driver, null, from, query.Until, before, Limit)) ?? [];
         found.ForEach(each => _known[each.Leg] = each);
-        _rows.AddRange(found.Select(Describer.Describe));
+        _charges.AddRange(found.Select(Finder.Of));
         return found.Count == Limit ? found[^1].Number : 0;
     }
 
@@ -129,10 +132,10 @@ internal sealed class SessionHistory(
 
         List<(long Sequence, CpoSession Session)> found =
             sources.Cpo?.List(filter, before, Limit) ?? [];
-        _rows.AddRange(found.Select(each => each.Session)
+        _charges.AddRange(found.Select(each => each.Session)
             .Where(each => each is { State: not CpoState.Reserved, Reservation: null }
                 && !IsInEmspRecords(each))
-            .Select(Describer.Describe));
+            .Select(Finder.Of));
         return found.Count == Limit ? found[^1].Sequence : 0;
     }
 

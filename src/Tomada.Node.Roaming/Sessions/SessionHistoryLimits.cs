@@ -1,6 +1,6 @@
 namespace Tomada.Node.Sessions;
 
-/// <summary>Limits of the session list and of the drivers' bills.</summary>
+/// <summary>Limits of the session list.</summary>
 public static class SessionHistoryLimits
 {
     /// <summary>
@@ -14,14 +14,4 @@ public static class SessionHistoryLimits
     /// readings are left out, and the page shows a note.
     /// </summary>
     public const int ReadingsSearchedMax = 1_000;
-
-    /// <summary>How often the node tries to book a session that it cannot price. After that, it
-    /// tries again only if the session changes.</summary>
-    public const int BookingTriesMax = 400;
-
-    /// <summary>How often changes are booked for drivers. An export books them at once.</summary>
-    public static TimeSpan BookingInterval { get; } = TimeSpan.FromMinutes(1);
-
-    /// <summary>The longest pause between two tries to book a session.</summary>
-    public static TimeSpan BookingRetryMax { get; } = TimeSpan.FromDays(1);
 }

@@ -32,7 +32,7 @@ internal sealed record SessionQuery(
     {
         if (row.Emsp == row.Cpo)
         {
-            return "own";
+            return row.Partner is null ? "own" : "in";
         }
 
         string? debtor = row.Kind == "PENALTY" ? row.Cpo : row.Emsp;
@@ -40,7 +40,8 @@ internal sealed record SessionQuery(
     }
 
     public bool Matches(SessionRowAnswer row, SessionSources sources) =>
-        (row.Emsp == sources.Self.Value || (row.Cpo == sources.Self.Value && !IsOwnDrivers))
+        ((row.Emsp == sources.Self.Value && row.Partner is null)
+            || (row.Cpo == sources.Self.Value && !IsOwnDrivers))
         && (From is not { } from || row.StartedAt >= from)
         && (Until is not { } until || row.StartedAt < until)
         && (Evse is not { } evse || row.Evse == evse.ToString())

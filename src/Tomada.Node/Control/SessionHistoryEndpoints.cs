@@ -18,6 +18,7 @@ namespace Tomada.Node.Control;
 /// <summary>The routes from which staff find, add up and export sessions.</summary>
 internal sealed class SessionHistoryEndpoints(
     DriverAppService drivers,
+    Bookkeeper keeper,
     LedgerClient ledger,
     NodeStore store,
     HistoryReader histories,
@@ -106,6 +107,22 @@ internal sealed class SessionHistoryEndpoints(
                 parameter.Name, text, string.Join(", ", allowed)),
         };
 
+    private static SessionQuery ReadQuery(HttpContext context) =>
+        new(
+            s_from.Parse(context, Timestamp.Parse, Timestamp.Codec.Allowed),
+            s_until.Parse(context, Timestamp.Parse, Timestamp.Codec.Allowed),
+            s_evse.Parse(context, EvseId.Parse, "an EVSE ID from 'tomada company list'"),
+            s_driver.Text(context) is { Length: > 0 } driver ? driver : null,
+            s_fees.Parse(context, bool.Parse, "true or false") ?? false)
+        {
+            Direction = Choose(context, s_direction, "in", "out", "own"),
+            State = Choose(
+                context, s_state, "CHARGING", "ENDED", "HELD", "ISSUED", "ACCEPTED", "SETTLED",
+                "DISPUTED", "CREDITED", "OWN", "FREE", "WRITTEN_OFF"),
+            Text = s_text.Text(context),
+            IsOwnDrivers = s_ownDrivers.Flag(context),
+        };
+
     private Task<SessionHistoryAnswer> ListAsync(HttpContext context) => ReadPageAsync(
         context,
         s_page.Parse(context, SessionCursor.Parse, "the `next` field of a page")
@@ -114,6 +131,13 @@ internal sealed class SessionHistoryEndpoints(
 
     private async Task<SessionTotalsAnswer> SumAsync(HttpContext context)
     {
+        CancellationToken ct = context.RequestAborted;
+        SessionSources records = await histories.ReadAsync(drivers.Records.In, ct);
+        if (await SessionTotals.ReadAsync(keeper, records, ReadQuery(context), ct) is { } booked)
+        {
+            return booked;
+        }
+
         SessionTotalsAnswer sum = SessionTotals.None;
         for (SessionCursor at = SessionCursor.First; !at.IsEnd;)
         {
@@ -131,20 +155,7 @@ internal sealed class SessionHistoryEndpoints(
     private Task<SessionHistoryAnswer> ReadPageAsync(
         HttpContext context, SessionCursor page, bool isThorough)
     {
-        SessionQuery query = new(
-            s_from.Parse(context, Timestamp.Parse, Timestamp.Codec.Allowed),
-            s_until.Parse(context, Timestamp.Parse, Timestamp.Codec.Allowed),
-            s_evse.Parse(context, EvseId.Parse, "an EVSE ID from 'tomada company list'"),
-            s_driver.Text(context) is { Length: > 0 } driver ? driver : null,
-            s_fees.Parse(context, bool.Parse, "true or false") ?? false)
-        {
-            Direction = Choose(context, s_direction, "in", "out", "own"),
-            State = Choose(
-                context, s_state, "CHARGING", "ENDED", "HELD", "ISSUED", "ACCEPTED", "SETTLED",
-                "DISPUTED", "CREDITED", "OWN", "FREE", "WRITTEN_OFF"),
-            Text = s_text.Text(context),
-            IsOwnDrivers = s_ownDrivers.Flag(context),
-        };
+        SessionQuery query = ReadQuery(context);
         const int max = SessionHistoryLimits.RecordsPerPage;
         int limit = (int)Math.Clamp(s_limit.Number(context) ?? max, 1, max);
         return histories.ReadAsync(

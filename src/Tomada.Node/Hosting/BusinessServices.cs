@@ -59,6 +59,8 @@ internal sealed class BusinessServices : IAsyncDisposable
 
     public SessionRecords Records { get; private set; } = null!;
 
+    public Bookkeeper Keeper { get; private set; } = null!;
+
     public DriverBills Bills { get; private set; } = null!;
 
     /// <summary>Null until <see cref="ServeDevicesAsync"/> has run.</summary>
@@ -255,8 +257,10 @@ internal sealed class BusinessServices : IAsyncDisposable
         Records = new SessionRecords(
             Ledger.Self, new DeviceStore(Store), car => Devices?.Registry.Names.Of(car),
             car => Devices?.Timeline.TripsOf(car) ?? [], Emsp, Cpo.Store, Store.Holds.LostBeforeMs);
-        Bills = new DriverBills(Ledger, Emsp.Bills, () => Records.In(ReadHistory()));
-        Tasks.Add(Bills.CreateWorker());
+        Keeper = new Bookkeeper(
+            Ledger, Emsp.Bills, () => Records.In(ReadHistory()), () => Agreements.Books);
+        Keeper.AddWorkers(Tasks);
+        Bills = new DriverBills(Ledger, Keeper, Store.Holds.LostBeforeMs);
         new LostMonth(Ledger, Store, Emsp, Bills).AddWorkers(Tasks);
     }
 }

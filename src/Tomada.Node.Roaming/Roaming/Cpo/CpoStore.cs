@@ -28,12 +28,8 @@ internal sealed record SessionFilter(
 /// <param name="WallMs">That time on the wall clock, in Unix ms.</param>
 internal readonly record struct ActiveSince(Timestamp Ledger, long WallMs);
 
-/// <summary>The sessions of one day and currency that delivered energy off the ledger.</summary>
-/// <param name="Day">The day on which they ended, as in <see cref="DaySum"/>.</param>
-/// <param name="Sessions">Their number.</param>
-/// <param name="EnergyWh">Their energy.</param>
-/// <param name="Revenue">What the company's own drivers owe; null for free charging.</param>
-internal sealed record RecordedDay(int Day, long Sessions, long EnergyWh, Money? Revenue);
+/// <summary>A finished session's place in the order of changes.</summary>
+internal readonly record struct ChangePlace(long Ms, long Sequence);
 
 /// <summary>
 /// Stores sessions, unused authorizations, pinned tariffs and open no-show fees in the node's
@@ -48,6 +44,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private const string Standing = "cpo_standing";
     private const string Fees = "cpo_fees";
     private const string FeeChecks = "cpo_fee_checks";
+    private const string IsFinished = "is_open = 0 AND needs_review = 0";
 
     private readonly UnsavedProgress<Digest, CpoSession> _unsaved =
         new(CpoLimits.ProgressSaveInterval);
@@ -239,16 +236,27 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         "SELECT id FROM cpo_sessions WHERE needs_review = 1 ORDER BY sequence DESC",
         row => Digest.Parse(row.GetString(0))));
 
-    /// <summary>Adds up the sessions that have no CDR, for a range of days.</summary>
-    public List<RecordedDay> SumRecorded(int firstDay, int lastDay) => store.Read(db => db.Select(
-        "SELECT recorded_day, count(*), sum(energy_wh), currency, sum(amount) FROM cpo_sessions "
-        + "WHERE recorded_day >= ?1 AND recorded_day <= ?2 GROUP BY recorded_day, currency",
-        row => new RecordedDay(
-            row.GetInt32(0), row.GetInt64(1), row.GetInt64(2),
-            row.GetString(3) is { Length: > 0 } code
-                ? new Money(row.GetInt64(4), Currency.Parse(code))
-                : null),
-        firstDay, lastDay));
+    /// <summary>Reads the sessions that are open or wait for review, and started in a range of
+    /// Unix ms.</summary>
+    public List<CpoSession> ListUnfinished(long from, long until) => Read(
+        Sessions, Current,
+        "sequence IN (SELECT sequence FROM cpo_sessions WHERE is_open = 1 UNION "
+            + "SELECT sequence FROM cpo_sessions WHERE needs_review = 1) "
+            + "AND started_ms >= ?1 AND started_ms < ?2",
+        from, until);
+
+    /// <summary>Reads all other sessions in the order of their latest change. One that is damaged
+    /// is null.</summary>
+    public List<(ChangePlace Place, CpoSession? Session)> ListFinished(ChangePlace after, int max) =>
+        store.Read(db => db.Select(
+            $"SELECT id, bytes, sha256, changed_ms, sequence FROM cpo_sessions WHERE {IsFinished} "
+                + "AND (changed_ms, sequence) > (?1, ?2) ORDER BY changed_ms, sequence LIMIT ?3",
+            row => (
+                new ChangePlace(row.GetInt64(3), row.GetInt64(4)),
+                RowHash.Matches(Sessions, row.GetString(0), row.Blob(1), row.Blob(2))
+                    ? Decode(Sessions, Current, row)
+                    : null),
+            after.Ms, after.Sequence, max));
 
     /// <summary>Returns whether one of the company's own drivers has charged ad hoc.</summary>
     public bool HasOwnSession() => store.Read(db => db.Select(
@@ -326,6 +334,15 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         byte[] bytes = PackedBlob.Pack(CpoSession.Codec.Encode(session), isFinal: !session.IsOpen);
         bool isRecorded = session is { State: CpoState.Recorded, IsBillable: true };
         Money? owed = session.Grant is null ? null : session.CappedCost;
+
+        // The journal follows this time, so it must rise even if the clock does not.
+        long changedMs = wall.GetUtcNow().ToUnixTimeMilliseconds();
+        if (session is { IsOpen: false, NeedsReview: false })
+        {
+            changedMs = Math.Max(changedMs, 1 + connection.Number(
+                $"SELECT ifnull(max(changed_ms), 0) FROM cpo_sessions WHERE {IsFinished}"));
+        }
+
         connection.Execute(
             "INSERT INTO cpo_sessions VALUES "
             + "(NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15) "
@@ -335,7 +352,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             id, grant, (int)session.State, session.IsOpen ? 1 : 0, session.NeedsReview ? 1 : 0,
             $"{session.Home}", session.Report.Evse.ToString(),
             (session.Corrected?.Start ?? session.Report.StartedAt).UnixMs,
-            wall.GetUtcNow().ToUnixTimeMilliseconds(), bytes, RowHash.Of(Sessions, id, bytes),
+            changedMs, bytes, RowHash.Of(Sessions, id, bytes),
             isRecorded ? DayRows.DayOf(session.Total.At) : DBNull.Value, session.Total.EnergyWh,
             $"{owed?.Currency}", owed?.Amount ?? 0);
         connection.Execute("DELETE FROM cpo_grants WHERE id = ?1", grant);

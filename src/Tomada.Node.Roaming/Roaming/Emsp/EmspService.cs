@@ -50,6 +50,7 @@ internal sealed partial class EmspService : IAsyncDisposable
         Standing = new StandingSender(ledger, calls, sign, config);
         Tariffs = new TariffHistory(ledger, _store, Standing.Follow);
         Plans = new RetailPlans(ledger, _store, FindLeg, options.FindOwn, options.Agreed);
+        JournalUpgrade.Run(_store, ledger.Self, new JournalDays(ledger.State()), ledger.Now());
         Bills = new BillStore(ledger, _store);
         Outside = new OutsideParties(ledger, _store);
         _dueLegs = new DueLegs(ledger, FindLeg);
@@ -173,6 +174,10 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <inheritdoc cref="SessionRows.List"/>
     public List<DriverSession> List(SessionFilter filter) => _store.Read(rows => rows.List(filter));
+
+    /// <inheritdoc cref="SessionRows.ListUnbilled"/>
+    public List<DriverSession> ListUnbilled(long from, long until) =>
+        _store.Read(rows => rows.ListUnbilled(from, until));
 
     /// <inheritdoc cref="SessionRows.WithoutVoucher"/>
     public List<DriverSession> WithoutVoucher() => _store.Read(rows => rows.WithoutVoucher());

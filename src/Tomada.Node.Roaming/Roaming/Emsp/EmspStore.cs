@@ -33,7 +33,8 @@ internal sealed class EmspStore : IDisposable
         Databases.Drivers.WithSteps(
             SessionRows.Schema, SessionRows.BackendChanges, TermsRows.Schema, PlanRows.Schema,
             BillRows.Schema, SessionRows.Days, SessionRows.AdHoc,
-            OutsidePartyRows.Schema + OutsideLineRows.Schema, OutsideLineRows.PaidByHand);
+            OutsidePartyRows.Schema + OutsideLineRows.Schema, OutsideLineRows.PaidByHand,
+            JournalRows.Schema);
 
     /// <inheritdoc cref="WriteQueue.Closed"/>
     public Task Closed => _writes.Closed;

@@ -59,6 +59,8 @@ internal sealed class SessionRows(
 
     public BillRows Bills => new(connection);
 
+    public JournalUpgrade Upgrade => new(connection);
+
     public OutsidePartyRows Parties => new(connection);
 
     public DriverSession? Find(LegId leg) =>
@@ -119,6 +121,12 @@ internal sealed class SessionRows(
             Select + " WHERE owner = ?1 AND is_unbilled = 1 AND started_ms < ?2 "
             + "ORDER BY number DESC LIMIT ?3",
             Read, owner.ToString(), before.UnixMs, limit);
+
+    /// <summary>Returns those at all other companies that started in a range of Unix ms.</summary>
+    public List<DriverSession> ListUnbilled(long from, long until) => connection.Select(
+        Select + " INDEXED BY sessions_unbilled WHERE is_unbilled = 1 "
+            + "AND started_ms >= ?1 AND started_ms < ?2",
+        Read, from, until);
 
     /// <summary>Returns ad hoc sessions that have started, the newest first.</summary>
     public List<DriverSession> List(SessionFilter filter) =>

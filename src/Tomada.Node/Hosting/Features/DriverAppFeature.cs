@@ -38,6 +38,7 @@ internal sealed class DriverAppFeature(
         .AddFeature<DriverAppFeature, DriverAppService>()
         .AddSingleton(AppSettings.Extension)
         .AddStarted(StartBills)
+        .AddBusiness(all => all.Keeper)
         .AddRoutes<DriverBillEndpoints>(DriverBillEndpoints.Map)
         .AddRoutes<RetailPlanEndpoints>(RetailPlanEndpoints.Map)
         .AddRoutes<DriverAppService>(DriverAppEndpoints.Map)
@@ -69,7 +70,7 @@ internal sealed class DriverAppFeature(
         Supervisor workers = node.GetRequiredService<Supervisor>();
         AgreementStore agreements = node.GetRequiredService<AgreementStore>();
         OcpiService backends = node.GetRequiredService<OcpiService>();
-        TimeSpan period = SessionHistoryLimits.BookingInterval;
+        TimeSpan period = JournalLimits.BookingInterval;
         workers.Add(Worker.Every(
             "credits for drivers", period,
             ct => app.Emsp.Bills.PassOnAsync(agreements.Credits, AnnounceAsync, ct),

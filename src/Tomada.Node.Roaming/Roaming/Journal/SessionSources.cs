@@ -1,9 +1,16 @@
+using Tomada.Charging;
+using Tomada.Ledger;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Sessions;
+namespace Tomada.Node.Roaming.Journal;
+
+/// <summary>The names of a charge's place, and of its driver if that is an own one.</summary>
+internal sealed record ChargeNames(
+    string? Location, string? Label, string? Driver = null, string? DriverName = null,
+    long? Card = null);
 
 /// <summary>The ledger's history, and the private records that only this company has.</summary>
 /// <param name="History">The ledger's history.</param>
@@ -31,6 +38,31 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
     /// <summary>The sessions that a page has already read from <see cref="Emsp"/>.</summary>
     public IReadOnlyDictionary<LegId, DriverSession>? Known { get; init; }
 
+    /// <summary>Whether the history reaches back to the first block.</summary>
+    public bool IsComplete => History.Index.From(HistoryPart.Retired) <= 1;
+
     public DriverSession? FindSession(LegId leg) =>
         Known?.GetValueOrDefault(leg) ?? Emsp?.Find(leg);
+
+    public ChargeNames NamePlace(CompanyCharge charge) =>
+        History.State.Evses.GetValueOrDefault(charge.Evse)?.Published is { } evse
+            ? new(History.State.Locations.GetValueOrDefault(evse.Location)?.Name, evse.Label)
+            : new(null, null);
+
+    public ChargeNames Name(CompanyCharge charge)
+    {
+        if (charge.Leg is not { } leg || charge.Emsp != Self)
+        {
+            return NamePlace(charge);
+        }
+
+        DriverSession? session = FindSession(leg);
+        string? driver = session?.Driver ?? CarOf(leg.Trip);
+        return NamePlace(charge) with
+        {
+            Driver = driver,
+            DriverName = driver is null ? null : NameOf(driver),
+            Card = session?.OwnCard,
+        };
+    }
 }

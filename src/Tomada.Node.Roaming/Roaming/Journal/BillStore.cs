@@ -2,11 +2,12 @@ using System.Collections.Concurrent;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Roaming.Emsp;
+namespace Tomada.Node.Roaming.Journal;
 
-/// <summary>Gives access to the stored bills of the company's drivers. Thread-safe.</summary>
+/// <summary>Gives access to the journal's tables. Thread-safe.</summary>
 internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
 {
     private readonly ConcurrentDictionary<Digest, bool> _passedOn = [];
@@ -27,7 +28,7 @@ internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
             Money amount = terms.From - terms.To;
             if (each.Seller == ledger.Self)
             {
-                await WriteAsync(rows => rows.AddCredit(id, terms.Charge, amount), ct);
+                await WriteAsync(rows => AddCredit(rows, id, terms.Charge, amount), ct);
                 _passedOn[each.Id] = true;
             }
             else if (!terms.IsPenalty && store.Read(rows => CanRefund(rows, terms.Charge.Leg)))
@@ -60,17 +61,8 @@ internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(credited.Amount);
         return store.WriteAsync(
-            rows =>
-            {
-                bool isNew = FindCpo(rows, charge.Leg) == cpo
-                    && rows.Bills.AddCredit(adjustment, charge, credited);
-                if (isNew)
-                {
-                    rows.Bills.Mark(charge.Leg, ledger.Now(), isChange: false);
-                }
-
-                return isNew;
-            },
+            rows => FindCpo(rows, charge.Leg) == cpo
+                && AddCredit(rows.Bills, adjustment, charge, credited),
             ct);
     }
 
@@ -92,10 +84,22 @@ internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
             ct);
 
     private static CompanyId? FindCpo(SessionRows rows, LegId leg) =>
-        rows.Find(leg)?.Owner ?? rows.Bills.FindLast(leg)?.Sale.Evse.Company;
+        rows.Find(leg)?.Owner
+        ?? rows.Bills.Journal.FindLast(JournalAccount.Drivers, $"{leg}")?.Item.Evse?.Company;
 
     /// <summary>A session that an earlier release has billed needs its line first. Otherwise the
     /// credit would only lower that line, and the driver would get no refund.</summary>
     private static bool CanRefund(SessionRows rows, LegId leg) => FindCpo(rows, leg) is not null
         && rows.Bills.FindMark(leg) is not { Since: null, Tries: < EmspLimits.RefundWaitTries };
+
+    private bool AddCredit(BillRows rows, string adjustment, ChargeId charge, Money credited)
+    {
+        bool isNew = rows.AddCredit(adjustment, charge, credited);
+        if (isNew)
+        {
+            rows.Mark(charge.Leg, ledger.Now(), isChange: false);
+        }
+
+        return isNew;
+    }
 }

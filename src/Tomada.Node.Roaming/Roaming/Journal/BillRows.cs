@@ -1,11 +1,11 @@
 using Microsoft.Data.Sqlite;
-using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Roaming.Emsp;
+namespace Tomada.Node.Roaming.Journal;
 
 /// <summary>Names a reservation or an ad hoc session whose bill may be outdated.</summary>
 /// <param name="Number">It changes whenever the leg is marked again.</param>
@@ -14,7 +14,8 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="Tries">How often it could not be priced.</param>
 internal sealed record BillMark(long Number, LegId Leg, Timestamp? Since, int Tries);
 
-/// <summary>The tables of <see cref="EmspStore"/> for the drivers' bills.</summary>
+/// <summary>The tables of <see cref="EmspStore"/> for what is yet to be booked, the credits outside
+/// the ledger, and the drivers' exported months.</summary>
 internal sealed class BillRows(SqliteConnection connection)
 {
     public const string Schema = """
@@ -38,12 +39,10 @@ internal sealed class BillRows(SqliteConnection connection)
             WHERE NOT is_unbilled AND open_until_ms IS NULL ORDER BY number;
         """;
 
-    private const string Lines = "bill_lines";
     private const string Credits = "bill_credits";
-    private const string SelectLines =
-        "SELECT number, month, driver, name, bytes, sha256 FROM bill_lines";
-
     private const string SelectMarks = "SELECT number, leg, since_ms, tries FROM bill_marks";
+
+    public JournalRows Journal => new(connection);
 
     public OutsideLineRows Outside => new(connection);
 
@@ -78,23 +77,9 @@ internal sealed class BillRows(SqliteConnection connection)
         "UPDATE bill_marks SET tries = tries + 1, retry_ms = ?2 WHERE number = ?1",
         mark.Number, until.UnixMs);
 
-    public BillLine? FindLast(LegId leg) => connection.Select(
-        SelectLines + " WHERE leg = ?1 ORDER BY number DESC LIMIT 1", ReadLine, $"{leg}")
-        .SingleOrDefault();
-
-    public List<(long Number, BillLine Line)> List(string month, long after, int limit) =>
-        connection.Select(
-            SelectLines + " WHERE month = ?1 AND number > ?2 ORDER BY number LIMIT ?3",
-            row => (row.GetInt64(0), ReadLine(row)), month, after, limit);
-
-    public void Add(string month, BillLine line)
-    {
-        byte[] bytes = BillLine.Codec.Encode(line);
-        connection.Execute(
-            "INSERT INTO bill_lines VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6)",
-            month, $"{line.Sale.Charge.Leg}", OrNull(line.Sale.Driver),
-            OrNull(line.Sale.DriverName), bytes, RowHash.Of(Lines, month, bytes));
-    }
+    /// <summary>Ends the wait of a mark whose records have arrived.</summary>
+    public void Wake(LegId leg) =>
+        connection.Execute("UPDATE bill_marks SET retry_ms = 0 WHERE leg = ?1", $"{leg}");
 
     /// <summary>Stores a credit from outside the ledger, and returns whether it was new.</summary>
     public bool AddCredit(string adjustment, ChargeId charge, Money amount)
@@ -143,8 +128,7 @@ internal sealed class BillRows(SqliteConnection connection)
             Renew(mark.Leg, mark.Since, mark.Tries);
         }
 
-        return connection.Execute(
-            "UPDATE bill_lines SET driver = NULL, name = NULL WHERE driver = ?1", driver);
+        return Journal.Forget(driver);
     }
 
     private void Renew(LegId leg, Timestamp? since, int tries)
@@ -160,18 +144,4 @@ internal sealed class BillRows(SqliteConnection connection)
     private static BillMark ReadMark(SqliteDataReader row) => new(
         row.GetInt64(0), LegId.Parse(row.GetString(1)),
         row.IsDBNull(2) ? null : new Timestamp(row.GetInt64(2)), row.GetInt32(3));
-
-    private static BillLine ReadLine(SqliteDataReader row)
-    {
-        BillLine line =
-            BillLine.Codec.Decode(RowHash.Check(Lines, row.GetString(1), row.Blob(4), row.Blob(5)));
-        return line with
-        {
-            Sale = line.Sale with
-            {
-                Driver = row.IsDBNull(2) ? null : row.GetString(2),
-                DriverName = row.IsDBNull(3) ? null : row.GetString(3),
-            },
-        };
-    }
 }

@@ -1,92 +1,81 @@
-using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Sessions;
+namespace Tomada.Node.Roaming.Journal;
 
-/// <summary>Adds what the company's own drivers pay to the rows of the session list.</summary>
-internal sealed class RetailRows(SessionSources sources)
+/// <summary>Finds the plan and the tariff of a charge that the company bills itself.</summary>
+internal sealed class ChargePricer(SessionSources sources)
 {
-    /// <summary>
-    /// Returns what an own driver pays for a row, with or without a plan. That is nothing while the
-    /// amount is an estimate, because the CPO may never bill it, or may bill another payer.
-    /// </summary>
-    public static Money? DriverTotal(SessionRowAnswer row, CompanyId self) =>
-        row.State is "CHARGING" or "ENDED" ? null : DriverEstimate(row, self);
-
-    /// <summary>Does the same, but also for a session that is not billed yet.</summary>
-    public static Money? DriverEstimate(SessionRowAnswer row, CompanyId self) =>
-        IsSold(row, self) && !row.PlanMissing ? row.Retail?.Total ?? row.Amount : null;
-
-    /// <summary>Returns the reservation or the voucher's leg of a row, if it has one.</summary>
-    public LegId? LegOf(SessionRowAnswer row) => Digest.TryParse(row.Id, out Digest local)
-        ? sources.Cpo?.Find(local)?.Voucher?.Leg
-        : ChargeId.Parse(row.Id).Leg;
-
-    public SessionRowAnswer Add(SessionRowAnswer row)
+    /// <summary>Adds the price that an own driver or a roaming partner pays.</summary>
+    public CompanyCharge Price(CompanyCharge charge)
     {
-        if (!IsSold(row, sources.Self) || sources.Emsp is not { } emsp || LegOf(row) is not { } leg)
+        if (!IsSold(charge) || sources.Emsp is not { } emsp || charge.Leg is not { } leg)
         {
-            return row;
+            return charge;
         }
 
         DriverSession? session = sources.FindSession(leg);
-        DriverLeg? reserved = row.Kind == "AD_HOC" ? null : emsp.Plans.FindLeg(leg);
-        if ((session?.Plan ?? reserved?.Plan) is not { } plan)
+        DriverLeg? reserved = charge.Type == ChargeType.AdHoc ? null : emsp.Plans.FindLeg(leg);
+        PinnedPlan? plan = session?.Plan ?? reserved?.Plan;
+        bool isLost = plan is null && reserved is null && session?.IsAuthorizedHere != true;
+        if (isLost && MayHaveHadPlan(charge, leg, emsp))
         {
-            bool isLost = reserved is null && session?.IsAuthorizedHere != true;
-            return row with { PlanMissing = isLost && MayHaveHadPlan(row, leg, emsp) };
+            return charge with { IsPlanMissing = true };
         }
 
-        if (Price(row, leg, plan, session) is not { Owed: var owed } price)
+        CpoSession? local = Digest.TryParse(charge.Id, out Digest id) ? sources.Cpo!.Find(id) : null;
+        if (session is { Voucher.Voucher: var voucher, Cdr: null } && charge.RecordedAt is null
+            && (session.Owner == sources.Self || plan is null))
         {
-            return row with { PlanMissing = true };
+            OwnSale own = OwnSale.Of(session, local, emsp.Plans.TariffsOf(voucher));
+            return plan is null && charge.Partner is null
+                ? charge with { List = own.Parts }
+                : charge with { Plan = plan?.Name, Retail = own.Price };
         }
 
-        bool isCredited = row.OriginalAmount is not null || price.Original != price.Total;
-        return row with
+        if (plan is null)
         {
-            Retail = new RetailAnswer(
-                plan.Name, owed.EnergyNet, owed.Net, owed.Tax, owed.Total, price.Margin,
-                isCredited ? price.Original : null),
-        };
+            return charge;
+        }
+
+        return Price(charge, leg, plan, session, local) is { } price
+            ? charge with { Plan = plan.Name, Retail = price }
+            : charge with { IsPlanMissing = true };
     }
 
-    /// <summary>A penalty is between the companies, so it is never repriced. Nobody owes
-    /// anything for a held session until staff decide.</summary>
-    private static bool IsSold(SessionRowAnswer row, CompanyId self) =>
-        row.Emsp == self.Value
-        && row is { Kind: not "PENALTY", State: not "HELD", Amount: not null };
+    /// <summary>A penalty is between the companies, so it is never repriced.</summary>
+    private bool IsSold(CompanyCharge charge) => charge.Emsp == sources.Self
+        && charge is { Type: not ChargeType.Penalty, State: not ChargeState.Held }
+        && charge.Remaining is not null;
 
     /// <summary>A restore can lose the plans together with the session.</summary>
-    private bool MayHaveHadPlan(SessionRowAnswer row, LegId leg, EmspService emsp)
+    private bool MayHaveHadPlan(CompanyCharge charge, LegId leg, EmspService emsp)
     {
-        if (emsp.Plans.Read(x => x.HadPlans(row.At)))
+        if (emsp.Plans.Read(x => x.HadPlans(charge.At)))
         {
             return true;
         }
 
         LedgerState state = sources.History.State;
-        Timestamp pinnedAt = row.Kind == "AD_HOC"
-            ? row.StartedAt
+        Timestamp pinnedAt = charge.Type == ChargeType.AdHoc
+            ? charge.StartedAt
             : sources.History.Trip(leg.Trip)?.Trip.ProposedAt
-                ?? new(Math.Max(0, row.StartedAt.UnixMs - state.Rules.HorizonMs));
+                ?? new(Math.Max(0, charge.StartedAt.UnixMs - state.Rules.HorizonMs));
         return state.MayPrecede(pinnedAt, sources.LostBeforeMs);
     }
 
     /// <summary>Returns null if the history lacks what the price depends on.</summary>
     private RetailPrice? Price(
-        SessionRowAnswer row, LegId id, PinnedPlan plan, DriverSession? session)
+        CompanyCharge charge, LegId id, PinnedPlan plan, DriverSession? session, CpoSession? local)
     {
-        Money total = row.OriginalAmount ?? row.Amount!.Value;
-        Money? remaining = row.OriginalAmount is null ? null : row.Amount;
-        EvseId evse = EvseId.Parse(row.Evse);
-        CpoSession? local = Digest.TryParse(row.Id, out Digest key) ? sources.Cpo!.Find(key) : null;
-        SessionId? billed = local is null ? ChargeId.Parse(row.Id).Session : null;
+        Money total = charge.Original ?? charge.Remaining!.Value;
+        Money? remaining = charge.Original is null ? null : charge.Remaining;
+        EvseId evse = charge.Evse;
+        SessionId? billed = local is null ? ChargeId.Parse(charge.Id).Session : null;
         ReportedPeriods periods = local is null
-            ? ReportedPeriods.Of(row.StartedAt, [new(row.At, row.EnergyWh)])
+            ? ReportedPeriods.Of(charge.StartedAt, [new(charge.At, charge.EnergyWh)])
             : SessionCosts.PeriodsOf(local);
         if (session?.Voucher?.Voucher is { } voucher)
         {
@@ -98,11 +87,6 @@ internal sealed class RetailRows(SessionSources sources)
                         sources.Emsp!.Plans.TariffsOf(voucher), x => x.Matches(report.Cdr.Tariff)),
                     report.Reported.Report.Most,
                     report.Reported.RevokedAt is null ? remaining : total with { Amount = 0 });
-            }
-
-            if (session.Owner == sources.Self && session.Cdr is null)
-            {
-                return OwnSale.Of(session, local, sources.Emsp!.Plans.TariffsOf(voucher)).Price;
             }
 
             return PriceWithoutReport(session, plan, evse, periods, total);
@@ -130,7 +114,7 @@ internal sealed class RetailRows(SessionSources sources)
         }
 
         string timeZone = RetailPlans.TimeZoneOf(sources.History.State, evse);
-        return row.Kind == "NO_SHOW"
+        return charge.Type == ChargeType.NoShow
             ? plan.At(leg, tariff).Fee(leg.Request, total, remaining)
             : plan.Price(evse, [tariff], timeZone, periods, total, remaining);
     }
@@ -142,7 +126,7 @@ internal sealed class RetailRows(SessionSources sources)
     private RetailPrice? PriceWithoutReport(
         DriverSession session, PinnedPlan plan, EvseId evse, ReportedPeriods periods, Money total)
     {
-        // A credited row has only the amount after the credit, so the CPO's last progress is used.
+        // A credited charge has only the amount after the credit, so the CPO's last progress is used.
         Money? remaining = null;
         if (session.Cdr is { State: CdrState.Credited, Owed: var owed })
         {

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Roaming.Emsp;
+namespace Tomada.Node.Roaming.Journal;
 
 /// <summary>
 /// What a driver or a guest pays for an ad hoc session at one of the company's own EVSEs. It has no
@@ -12,7 +13,7 @@ namespace Tomada.Node.Roaming.Emsp;
 internal sealed record OwnSale(ReportedPeriods Periods, TariffContent Tariff, RetailPrice Price)
 {
     /// <summary>What is owed at each tax rate.</summary>
-    public required ImmutableArray<TaxPart> Parts { get; init; }
+    public ImmutableArray<TaxPart> Parts => Price.Parts;
 
     /// <summary>Prices a session from the CPO's record, which shows parking and the decisions of
     /// staff. Without that record, it estimates the price from the last progress.</summary>
@@ -37,11 +38,11 @@ internal sealed record OwnSale(ReportedPeriods Periods, TariffContent Tariff, Re
         bool isWaived = local is null ? session.IsWaived : local.State == CpoState.WrittenOff;
         PriceRule? rule = session.Plan?.RuleAt(local?.Report.Evse ?? last!.Evse, list.Currency);
         RetailTariff retail = new(rule, tariff);
-        (RetailPrice price, ImmutableArray<TaxPart> parts) = RetailPrice.Split(
+        RetailPrice price = RetailPrice.Of(
             rule, retail.Split(voucher.TimeZone, periods, list), session.Plan?.Maximum,
             isWaived ? Money.Zero(list.Currency) : null,
             local?.Most is { } asked ? (retail.Split(voucher.TimeZone, periods), asked) : null);
-        return new(periods, tariff, price) { Parts = parts };
+        return new(periods, tariff, price);
 
         Money TotalOf(TariffContent each) => ReportPricing.Price(each, voucher.TimeZone, periods);
     }

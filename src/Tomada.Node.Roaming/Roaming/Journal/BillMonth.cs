@@ -2,7 +2,7 @@ using System.Globalization;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Sessions;
+namespace Tomada.Node.Roaming.Journal;
 
 /// <summary>A calendar month in the time zone of the network's periods, or else in UTC.</summary>
 internal readonly record struct BillMonth(DateOnly First)

@@ -1,10 +1,9 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Charging;
 using Tomada.Node.Sqlite;
-using Tomada.Node.Storage;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Roaming.Emsp;
+namespace Tomada.Node.Roaming.Journal;
 
 /// <summary>A sale to an eMSP outside the network, or the credit of a whole sale.</summary>
 /// <param name="Number">Its place in the order of booking.</param>
@@ -32,8 +31,9 @@ internal sealed record OutsideDebt(
 }
 
 /// <summary>
-/// The tables of <see cref="EmspStore"/> for what eMSPs outside the network owe. The lines of a
-/// closed period never change: a correction is a credit and a new sale in a later period.
+/// The journal's account of eMSPs outside the network, and its sum for each invoice. A correction
+/// takes the whole sale back and books a new one. An invoice omits a sale that was taken back
+/// before its month closed.
 /// </summary>
 internal sealed class OutsideLineRows(SqliteConnection db)
 {
@@ -55,10 +55,7 @@ internal sealed class OutsideLineRows(SqliteConnection db)
         ALTER TABLE outside_debts ADD COLUMN by_hand_ms INTEGER NOT NULL DEFAULT 0;
         """;
 
-    private const string Lines = "outside_lines";
-
-    private const string Select =
-        "SELECT number, period, corrects, bytes, sha256 FROM outside_lines";
+    private JournalRows Journal => new(db);
 
     /// <summary>Returns the last period that gets no more lines, or 0.</summary>
     public int FindClosed() => (int)db.Number("SELECT ifnull(max(period), 0) FROM outside_periods");
@@ -81,45 +78,46 @@ internal sealed class OutsideLineRows(SqliteConnection db)
             "UPDATE outside_debts SET closed_ms = ?2 WHERE period <= ?1 AND closed_ms IS NULL",
             period, end.UnixMs);
 
-    public OutsideLine? FindLast(LegId leg) => db.Select(
-        Select + " WHERE leg = ?1 ORDER BY number DESC LIMIT 1", Read, $"{leg}").SingleOrDefault();
+    public OutsideLine? FindLast(LegId leg) =>
+        Journal.FindLast(JournalAccount.Partners, $"{leg}") is { } line ? ToLine(line) : null;
 
     /// <summary>Finds a session's sale, unless it is credited.</summary>
     public OutsideSale? FindSale(LegId leg) =>
         FindLast(leg) is { Corrects: null } line ? line.Sale : null;
 
-    public List<OutsideLine> List(int period, long after, int limit) => db.Select(
-        Select + " WHERE period = ?1 AND number > ?2 ORDER BY number LIMIT ?3",
-        Read, period, after, limit);
+    /// <summary>Lists the lines of a month's invoices.</summary>
+    public List<OutsideLine> List(int period, long after, int limit) =>
+        Journal.List(JournalAccount.Partners, period, after, limit).ConvertAll(ToLine);
 
     /// <summary>Makes a session's lines add up to a sale. It can always be repeated.</summary>
     /// <param name="leg">The session.</param>
     /// <param name="sale">Null if nothing is owed.</param>
-    /// <param name="period">The period of the change. If that is closed, the next open one.</param>
-    public void Book(LegId leg, OutsideSale? sale, int period)
+    /// <param name="at">The time of the change. If its month is closed, the next open one gets it.
+    /// </param>
+    /// <param name="days">The company's calendar.</param>
+    public void Book(LegId leg, JournalItem? sale, Timestamp at, JournalDays days)
     {
-        OutsideLine? last = FindLast(leg);
-        OutsideLine? live = last is { Corrects: null } ? last : null;
-        if (live?.Sale.BillsSameAs(sale) == true)
+        JournalLine? last = Journal.FindLast(JournalAccount.Partners, $"{leg}");
+        JournalLine? live = last is { CorrectsPeriod: null } ? last : null;
+        if (live is not null && live.Item.Party == sale?.Party
+            && live.Item.Parts.SequenceEqual(sale!.Parts))
         {
             return;
         }
 
         int closed = FindClosed();
-        period = Math.Max(Math.Max(period, MonthAfter(closed)), last?.Period ?? 0);
-        if (live?.Period > closed)
+        int period = Math.Max(days.MonthOf(at).Number, MonthAfter(closed));
+        period = Math.Max(period, last?.Period ?? 0);
+        if (live is not null)
         {
-            db.Execute("DELETE FROM outside_lines WHERE number = ?1", live.Number);
-            AddDebt(live.Sale.Party, live.Period, -live.Sale.Sum.Total);
-        }
-        else if (live is not null)
-        {
-            Add(period, live.Period, live.Sale);
+            JournalItem none = live.Item.Reverse() with { IsWrittenOff = sale?.IsWrittenOff };
+            last = live.Next(none, at) with { CorrectsPeriod = live.Period };
+            Add(last, live.Period > closed ? live.Period : period, days);
         }
 
-        if (sale is { Sum.Total.Amount: > 0 })
+        if (sale is { Total.Amount: > 0 })
         {
-            Add(period, corrects: null, sale);
+            Add(new((last?.Sequence ?? 0) + 1, at, sale, null), period, days);
         }
     }
 
@@ -151,25 +149,18 @@ internal sealed class OutsideLineRows(SqliteConnection db)
 
     private static int MonthAfter(int month) => month % 100 == 12 ? month + 89 : month + 1;
 
-    private static string KeyOf(int period, int? corrects) =>
-        FormattableString.Invariant($"{period} {corrects}");
-
-    private static OutsideLine Read(SqliteDataReader row)
+    private static OutsideLine ToLine(JournalLine line)
     {
-        int period = row.GetInt32(1);
-        int? corrects = row.IsDBNull(2) ? null : row.GetInt32(2);
-        return new(row.GetInt64(0), period, corrects, OutsideSale.Codec.Decode(
-            RowHash.Check(Lines, KeyOf(period, corrects), row.Blob(3), row.Blob(4))));
+        JournalItem sale = line.Before ?? line.Item;
+        return new(line.Number, line.Period, line.CorrectsPeriod, new(
+            sale.Charge.Leg, sale.Party!.Value, sale.Evse!.Value, sale.EndedAt!.Value, sale.Parts,
+            sale.IsReverseCharged == true));
     }
 
-    private void Add(int period, int? corrects, OutsideSale sale)
+    private void Add(JournalLine line, int period, JournalDays days)
     {
-        byte[] bytes = OutsideSale.Codec.Encode(sale);
-        db.Execute(
-            "INSERT INTO outside_lines VALUES (NULL, ?1, ?2, ?3, ?4, ?5)",
-            period, $"{sale.Leg}", (object?)corrects ?? DBNull.Value, bytes,
-            RowHash.Of(Lines, KeyOf(period, corrects), bytes));
-        AddDebt(sale.Party, period, corrects is null ? sale.Sum.Total : -sale.Sum.Total);
+        Journal.Append(line with { Account = JournalAccount.Partners, Period = period }, days);
+        AddDebt(line.Item.Party!.Value, period, line.Net + line.Tax);
     }
 
     private void AddDebt(CompanyId party, int period, Money amount) => db.Execute(

@@ -1,0 +1,104 @@
+using Tomada.Primitives;
+
+namespace Tomada.Charging;
+
+/// <summary>What a sum of the journal adds up. The numbers are stored.</summary>
+public enum SumKind
+{
+    Sessions = 1,
+    EnergyWh = 2,
+    PlansMissing = 3,
+    Margin = 4,
+    Billed = 5,
+    Receivable = 6,
+    Payable = 7,
+
+    /// <summary>Sessions whose amount is not final. This one is never stored.</summary>
+    Estimates = 8,
+
+    /// <summary>Everything that the company sold, except its drivers' sessions at other CPOs.
+    /// </summary>
+    Revenue = 9,
+
+    /// <summary>The part of it that other companies owe.</summary>
+    RoamingRevenue = 10,
+}
+
+/// <summary>A part of a sum that the journal keeps, so that no total reads every line.</summary>
+/// <param name="Kind">What it adds up.</param>
+/// <param name="At">For revenue, the number of the line's day. All other sums follow the start of
+/// the session in quarter hours, which make up the days of any time zone.</param>
+/// <param name="Role">The company's part in the charges.</param>
+/// <param name="Type">Their kind.</param>
+/// <param name="Currency">The code of an amount's currency; empty for a count.</param>
+/// <param name="Value">The count, or the amount in minor units.</param>
+public readonly record struct JournalSum(
+    SumKind Kind, long At, ChargeRole Role, ChargeType Type, string Currency, long Value)
+{
+    public const long SlotMs = 15 * 60 * 1_000;
+
+    public static IEnumerable<JournalSum> Of(JournalLine line) => line.Before is { } before
+        ? [.. Of(line, line.Item), .. Of(line, before).Select(each => each.Negated())]
+        : Of(line, line.Item);
+
+    /// <summary>Returns what a charge adds besides its amounts.</summary>
+    public static IEnumerable<JournalSum> Count(CompanyCharge charge, ChargeRole role)
+    {
+        JournalSum one =
+            new(SumKind.Sessions, charge.StartedAt.UnixMs / SlotMs, role, charge.Type, "", 1);
+        if (charge.IsSession)
+        {
+            yield return one;
+            yield return one with { Kind = SumKind.EnergyWh, Value = charge.EnergyWh };
+        }
+
+        if (charge.IsPlanMissing)
+        {
+            yield return one with { Kind = SumKind.PlansMissing };
+        }
+
+        if (charge.IsEstimate)
+        {
+            yield return one with { Kind = SumKind.Estimates };
+        }
+        else if (charge is { Plan: not null, Retail.Margin: var margin })
+        {
+            yield return one.For(SumKind.Margin, margin);
+        }
+    }
+
+    /// <summary>Adds up amounts by currency.</summary>
+    public static Money[] Amounts(IEnumerable<JournalSum> sums) =>
+    [
+        .. from each in sums
+           group each.Value by Primitives.Currency.Parse(each.Currency) into same
+           orderby same.Key
+           select new Money(same.Sum(), same.Key),
+    ];
+
+    public JournalSum Negated() => this with { Value = -Value };
+
+    private static IEnumerable<JournalSum> Of(JournalLine line, JournalItem item)
+    {
+        ChargeRole role = item.Role ?? ChargeRole.Visitor;
+        JournalSum sum = new(default, item.StartedAt.UnixMs / SlotMs, role, item.Type, "", 0);
+        JournalSum daily = sum with { At = line.Day.DayNumber };
+        return line.Account switch
+        {
+            JournalAccount.Drivers when role == ChargeRole.Roaming =>
+                [sum.For(SumKind.Billed, item.Total)],
+            JournalAccount.Drivers =>
+                [sum.For(SumKind.Billed, item.Total), daily.For(SumKind.Revenue, item.Total)],
+            JournalAccount.Partners or JournalAccount.Members =>
+            [
+                sum.For(SumKind.Receivable, item.Total), daily.For(SumKind.Revenue, item.Total),
+                daily.For(SumKind.RoamingRevenue, item.Total),
+            ],
+            JournalAccount.Purchases => [sum.For(SumKind.Payable, item.Total)],
+            _ => [],
+        };
+    }
+
+    private JournalSum For(SumKind kind, Money amount) =>
+        this with { Kind = kind, Currency = amount.Currency.Code, Value = amount.Amount };
+}

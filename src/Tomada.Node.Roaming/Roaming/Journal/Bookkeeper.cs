@@ -1,0 +1,288 @@
+using System.Collections.Concurrent;
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Journal;
+
+/// <summary>
+/// Keeps the journal in step with the company's records. Each source names what may have changed,
+/// and booking adds the difference between the present amounts and the lines. Every step can
+/// therefore be repeated. Thread-safe.
+/// </summary>
+/// <param name="ledger">The ledger.</param>
+/// <param name="store">The journal's tables.</param>
+/// <param name="sources">Returns the newest records.</param>
+/// <param name="agreements">Returns the records that the company shares with each partner.</param>
+internal sealed class Bookkeeper(
+    HandlerLedger ledger, BillStore store, Func<SessionSources> sources,
+    Func<IEnumerable<AgreementBook>> agreements)
+{
+    private const int PageSize = JournalLimits.PageSize;
+    private const string ScanBelow = "scan-below";
+    private const string ScanReason = "scan-reason";
+    private const string SessionMs = "session-ms";
+    private const string SessionSequence = "session-sequence";
+    private const string Settled = "settled";
+
+    // These have the height of the newest change. After a crash, the state names them again.
+    private readonly ConcurrentDictionary<LegId, long> _changed = [];
+    private readonly ConcurrentDictionary<(JournalAccount, string), Money> _settled = [];
+    private volatile bool _hasAllPeriods;
+
+    public BillStore Store => store;
+
+    public void AddWorkers(Supervisor tasks)
+    {
+        LedgerFollower follower = new(ledger, Take, Take);
+        tasks.Add(Worker.Loop("journal feed", follower.RunAsync, follower.CheckCaughtUp));
+        tasks.Add(Worker.Every(
+            "journal", JournalLimits.BookingInterval, ct => CatchUpAsync(ct), SaleBooking.Retry));
+    }
+
+    /// <summary>Notes the company's charges in a state whose blocks were not seen.</summary>
+    public void Take(LedgerState state)
+    {
+        _hasAllPeriods = false;
+        Note(state, state.Cdrs.Keys.Select(each => (ChargeId)each));
+        Note(state, state.Of(Tables.BrokenLegs).Keys.Select(each => (ChargeId)each));
+    }
+
+    public void Take(AppliedBlock block) => Note(block.After, block.Charges);
+
+    /// <summary>Books all changes, and returns whether the journal is now complete.</summary>
+    /// <param name="ct">Cancels the work between two writes.</param>
+    /// <param name="pagesMax">The most pages of earlier records to read from each source.</param>
+    public async Task<bool> CatchUpAsync(CancellationToken ct, int pagesMax = int.MaxValue)
+    {
+        bool isComplete = await ScanAsync(pagesMax, ct) & await CountSessionsAsync(pagesMax, ct);
+        if (pagesMax == int.MaxValue)
+        {
+            await ComparePeriodsAsync(ct);
+            await CloseOutsideAsync(BillMonth.Of(ledger.State(), ledger.Now()).Plus(-1), ct);
+        }
+
+        await BookMarksAsync(ct);
+        foreach (KeyValuePair<LegId, long>[] some in _changed.ToArray().Chunk(PageSize))
+        {
+            await BookLegsAsync(some.Select(each => each.Key), ct);
+            Array.ForEach(some, each => _changed.TryRemove(each));
+        }
+
+        await BookSettlementsAsync(ct);
+        return isComplete;
+    }
+
+    /// <summary>Completes the lines of outside eMSPs in a month and all before it.</summary>
+    public async Task CloseOutsideAsync(BillMonth month, CancellationToken ct)
+    {
+        if (store.Read(rows => rows.Outside.FindClosed() < month.Number && rows.Outside.IsUsed()))
+        {
+            Timestamp end = new(Math.Min(month.EndIn(ledger.State()).UnixMs, ledger.Now().UnixMs));
+            await BookMarksAsync(ct);
+            await store.WriteAsync(rows => rows.Outside.Close(month.Number, end), ct);
+        }
+    }
+
+    /// <summary>Books what the company's own drivers and its roaming partners owe.</summary>
+    public async Task BookMarksAsync(CancellationToken ct)
+    {
+        List<BillMark> marks = [];
+        do
+        {
+            long after = marks.LastOrDefault()?.Number ?? 0;
+            marks = store.Read(rows => rows.ListDue(after, ledger.Now(), EmspLimits.BatchMax));
+
+            // The view is taken after the marks, so it has every change that they stand for.
+            await WriteAsync(marks.ConvertAll(new SaleBooking(ledger, sources()).Prepare), ct);
+        }
+        while (marks.Count == EmspLimits.BatchMax || WasAnyRenewed(marks));
+    }
+
+    private void Note(LedgerState state, IEnumerable<ChargeId> charges)
+    {
+        foreach (ChargeId id in charges)
+        {
+            (CompanyId, CompanyId)? parties = id.Session is { } session
+                ? state.Cdrs.TryGetValue(session, out Cdr? cdr) ? (cdr.Home, cdr.Owner) : null
+                : state.Of(Tables.BrokenLegs).TryGetValue(id.Leg, out BrokenLeg? fee)
+                    ? (fee.Home, fee.Owner)
+                    : null;
+            if (parties is var (home, owner) && (home == ledger.Self || owner == ledger.Self))
+            {
+                _changed[id.Leg] = state.Height;
+            }
+        }
+    }
+
+    /// <summary>Such a change is not booked yet, and its month must not close without it.</summary>
+    private bool WasAnyRenewed(List<BillMark> marks) =>
+        store.Read(rows => marks.Exists(each => rows.FindMark(each.Leg)?.Number > each.Number));
+
+    private Task WriteAsync(List<Action<BillRows>> writes, CancellationToken ct) =>
+        store.WriteEachAsync(writes, (rows, write) => write(rows), ct);
+
+    private Task BookLegsAsync(IEnumerable<LegId> legs, CancellationToken ct)
+    {
+        LedgerBooking booking = new(sources(), ledger.Now());
+        return WriteAsync([.. legs.Distinct().Select(leg => booking.Prepare(leg))], ct);
+    }
+
+    private Task BookPageAsync(ChargePage page, CancellationToken ct) => BookLegsAsync(
+        page.Cdrs.Where(each => each.Home == ledger.Self || each.Owner == ledger.Self)
+            .Select(each => each.Session.Leg)
+            .Concat(page.Sources.SelectMany(each => each.Broken).Select(each => each.Leg)),
+        ct);
+
+    /// <summary>Reads the whole history: at first, after a restore, and once it is complete.
+    /// </summary>
+    private async Task<bool> ScanAsync(int pagesMax, CancellationToken ct)
+    {
+        SessionSources records = sources();
+        HistoryView history = records.History;
+        long reason = (2 * (records.LostBeforeMs ?? 0)) + (records.IsComplete ? 1 : 0);
+        for (int pages = 0; ; pages++)
+        {
+            long below = store.Read(rows => rows.Journal.FindPlace(ScanReason) == reason
+                ? rows.Journal.FindPlace(ScanBelow)!.Value
+                : long.MaxValue);
+            if (below == 0 || pages == pagesMax)
+            {
+                return below == 0;
+            }
+
+            ChargePage page = ChargePage.ReadOf(
+                history, ledger.Self, 1, history.State.OpenPeriodNumber, below, PageSize);
+            await BookPageAsync(page, ct);
+            await WriteAsync([rows => Save(rows.Journal, page.Next ?? 0)], ct);
+        }
+
+        void Save(JournalRows rows, long below)
+        {
+            rows.SetPlace(ScanReason, reason);
+            rows.SetPlace(ScanBelow, below);
+        }
+    }
+
+    /// <summary>Finds the changes that came and left the ledger while this node was down.</summary>
+    private async Task ComparePeriodsAsync(CancellationToken ct)
+    {
+        int last = ledger.State().OpenPeriodNumber - 1;
+        int compared = store.Read(rows => rows.FindCompared());
+        if (compared >= last)
+        {
+            return;
+        }
+
+        HistoryView history = sources().History;
+        for (long? below = long.MaxValue; below is not null;)
+        {
+            ct.ThrowIfCancellationRequested();
+            ChargePage page = ChargePage.ReadOf(
+                history, ledger.Self, compared == 0 ? last : compared + 1, last, below.Value,
+                PageSize);
+            List<LegId> legs =
+            [
+                .. from cdr in page.Cdrs
+                   where cdr.Home == ledger.Self
+                   select cdr.Session.Leg,
+                .. from fee in page.Sources.SelectMany(each => each.Broken)
+                   where fee.Home == ledger.Self
+                   where fee is { Reason: BreakReason.NotUsed, Penalty.Amount: > 0 }
+                   select fee.Leg,
+            ];
+            await store.WriteEachAsync(
+                legs, (rows, leg) => rows.Mark(leg, ledger.Now(), isChange: false), ct);
+            await BookPageAsync(page, ct);
+            below = page.Next;
+        }
+
+        await store.WriteAsync(rows => rows.AddCompared(last), ct);
+    }
+
+    /// <summary>Counts the finished ad hoc sessions at the company's EVSEs.</summary>
+    private async Task<bool> CountSessionsAsync(int pagesMax, CancellationToken ct)
+    {
+        for (int pages = 0; pages < pagesMax; pages++)
+        {
+            SessionSources records = sources();
+            ChangePlace place = store.Read(rows => FindPlace(rows.Journal));
+            if (records.Cpo?.ListFinished(place, PageSize) is not [.., var last] page)
+            {
+                return true;
+            }
+
+            List<Action<BillRows>> counts =
+                [.. page.Select(x => x.Session).OfType<CpoSession>().Select(x => Count(records, x))];
+            await WriteAsync([rows => Save(rows, place, last.Place, counts)], ct);
+        }
+
+        return false;
+
+        static ChangePlace FindPlace(JournalRows rows) =>
+            new(rows.FindPlace(SessionMs) ?? 0, rows.FindPlace(SessionSequence) ?? 0);
+
+        static void Save(
+            BillRows rows, ChangePlace from, ChangePlace to, List<Action<BillRows>> counts)
+        {
+            // Another caller may have booked newer versions of these sessions.
+            if (FindPlace(rows.Journal) == from)
+            {
+                counts.ForEach(each => each(rows));
+                rows.Journal.SetPlace(SessionMs, to.Ms);
+                rows.Journal.SetPlace(SessionSequence, to.Sequence);
+            }
+        }
+    }
+
+    private static Action<BillRows> Count(SessionSources records, CpoSession session)
+    {
+        List<JournalSum> counts = JournalTotals.Count(records, session);
+        return rows =>
+        {
+            rows.Journal.SetCounts($"{session.Id}", counts);
+            if (session.Voucher is { } voucher)
+            {
+                rows.Wake(voucher.Leg);
+            }
+        };
+    }
+
+    /// <summary>Books rebates and payments. Those from before the journal keep their time.
+    /// </summary>
+    private async Task BookSettlementsAsync(CancellationToken ct)
+    {
+        HistoryView history = sources().History;
+        Settlements items = new(history.State.Network, ledger.Self);
+        IEnumerable<Period> periods = _hasAllPeriods
+            ? history.State.Periods.Values
+            : Enumerable.Range(1, history.State.OpenPeriodNumber).Select(history.Period)
+                .OfType<Period>();
+        List<(JournalAccount Account, JournalItem Item)> changed =
+        [
+            .. periods.SelectMany(items.Of),
+            .. agreements().SelectMany(Adjustment.List).SelectMany(items.Of),
+            .. store.Read(rows => rows.Outside.ListDebts())
+                .Where(each => each.ClosedAt is not null).Select(items.Of),
+        ];
+        changed.RemoveAll(x => _settled.TryGetValue((x.Account, x.Item.Id), out Money booked)
+            && booked == x.Item.Total);
+
+        JournalDays days = new(history.State);
+        bool isFirst = store.Read(rows => rows.Journal.FindPlace(Settled)) is null;
+        List<Action<BillRows>> writes = changed.ConvertAll<Action<BillRows>>(each => rows =>
+        {
+            Timestamp at = isFirst ? each.Item.StartedAt : ledger.Now();
+            rows.Journal.Book(each.Account, each.Item with { StartedAt = at }, at, days);
+        });
+        await WriteAsync(isFirst ? [.. writes, x => x.Journal.SetPlace(Settled, 1)] : writes, ct);
+        changed.ForEach(each => _settled[(each.Account, each.Item.Id)] = each.Item.Total);
+        _hasAllPeriods = true;
+    }
+}

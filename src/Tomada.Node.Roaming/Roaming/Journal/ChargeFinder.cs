@@ -1,0 +1,134 @@
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Journal;
+
+/// <summary>
+/// Gathers the facts of charges from the records of the ledger, the eMSP and the CPO. They have the
+/// list price until <see cref="ChargePricer"/> adds the payer's.
+/// </summary>
+internal sealed class ChargeFinder(SessionSources sources)
+{
+    private HistoryView History => sources.History;
+
+    public static Dispute? DisputeOf(RetiredTrip trip, ChargeId id) =>
+        (trip.Disputes ?? []).FirstOrDefault(each => each.Session == id);
+
+    /// <summary>Finds a CDR or a fee on the ledger.</summary>
+    public CompanyCharge? Find(ChargeId id) =>
+        Find(id.Leg).Find(each => each.Id == id.ToString());
+
+    /// <summary>Finds a leg's CDRs and its fee on the ledger, the oldest first.</summary>
+    public List<CompanyCharge> Find(LegId leg)
+    {
+        if (History.Trip(leg.Trip) is { } trip)
+        {
+            return [.. Of(trip).Where(each => each.Leg == leg && !each.IsEstimate)];
+        }
+
+        // The eMSP's record names the newest attempt, even if the history lacks earlier ones.
+        int known = sources.FindSession(leg)?.Cdr?.Session.Attempt ?? 0;
+        List<CompanyCharge> found = [];
+        for (int attempt = 1; attempt <= SessionId.AttemptMax; attempt++)
+        {
+            if (History.Report(new SessionId(leg, attempt)) is { } report)
+            {
+                found.Add(Of(report));
+            }
+            else if (attempt >= known)
+            {
+                break;
+            }
+        }
+
+        return found;
+    }
+
+    /// <summary>Returns a trip's sessions, and its fees that have an amount.</summary>
+    public IEnumerable<CompanyCharge> Of(RetiredTrip trip) =>
+    [
+        .. trip.Cdrs.Select(each => Of(each, trip)),
+        .. trip.Sessions.Where(each => each.State == SessionState.Active).Select(Of),
+        .. trip.Broken.Where(each => each.Penalty.Amount > 0).Select(each => Of(each, trip)),
+    ];
+
+    public CompanyCharge Of(RetiredReport report) => Adjust(CompanyCharge.Of(
+        report.Cdr, report.Price, report.Dispute, report.Reported.RevokedAt is not null));
+
+    /// <summary>Reads an ad hoc session of an own driver. It must have started.</summary>
+    public CompanyCharge Of(DriverSession session)
+    {
+        if (session.Cdr is { } billed && History.Report(billed.Session) is { } report)
+        {
+            return Of(report);
+        }
+
+        // At an own EVSE, the CPO's record also shows a review or a write-off.
+        if (session.Owner == sources.Self && session.Authorization is { } grant
+            && sources.Cpo?.FindByGrant(grant) is { } local)
+        {
+            return Of(local);
+        }
+
+        DeviceApi.ProgressBody known = session.Describe()!;
+        ChargeState state = session switch
+        {
+            { Cdr.State: CdrState.Accepted } => ChargeState.Accepted,
+            { Cdr.State: CdrState.Disputed } => ChargeState.Disputed,
+            { Cdr.State: CdrState.Credited } => ChargeState.Credited,
+            { Cdr: not null } => ChargeState.Issued,
+            { HasEnded: false } => ChargeState.Charging,
+            _ => session.Owner == sources.Self ? ChargeState.Own : ChargeState.Ended,
+        };
+        CompanyCharge charge = new(
+            $"{session.Leg}", ChargeType.AdHoc, state, sources.Self, known.Evse, known.StartedAt,
+            known.At, known.EnergyWh, known.Cost);
+        return AddPartner(charge with { Leg = session.Leg }, session);
+    }
+
+    public CompanyCharge Of(CpoSession session)
+    {
+        if (session is { State: CpoState.Billed, Cdr: { } id } && History.Report(id) is { } report)
+        {
+            return Of(report);
+        }
+
+        CompanyCharge charge = CompanyCharge.Of(session);
+        return charge.Emsp == sources.Self && charge.Leg is { } leg
+            ? AddPartner(charge, sources.FindSession(leg))
+            : charge;
+    }
+
+    public CompanyCharge Of(Session running) => new(
+        $"{running.Id}", ChargeType.Reserved, ChargeState.Charging, running.Home, running.Evse,
+        running.Start.At, running.LastAt, running.EnergyWh,
+        running.LastAt > running.Start.At ? CdrCheck.CostOf(History.State, running) : null)
+    {
+        Leg = running.Id.Leg,
+    };
+
+    private static CompanyCharge AddPartner(CompanyCharge charge, DriverSession? session) =>
+        charge with
+        {
+            Partner = session?.Backend?.Payer,
+            IsPartnerReverseCharged = session?.Backend?.IsReverseCharged == true,
+        };
+
+    private CompanyCharge Of(Cdr cdr, RetiredTrip trip) => Adjust(CompanyCharge.Of(
+        cdr, trip.Prices.FirstOrDefault(each => each.Session == cdr.Session),
+        DisputeOf(trip, cdr.Session),
+        trip.Sessions.Any(each => each.Id == cdr.Session && each.Backend?.RevokedAt is not null)));
+
+    private CompanyCharge Of(BrokenLeg fee, RetiredTrip trip)
+    {
+        LegRequest leg = trip.Trip.Legs.First(each => each.Number == fee.Leg.Number).Request;
+        return Adjust(
+            CompanyCharge.Of(fee, leg, History.OcpiTariff(leg.Tariff), DisputeOf(trip, fee.Leg)));
+    }
+
+    private CompanyCharge Adjust(CompanyCharge charge) => charge.Adjust(sources.Emsp?.Bills
+        .Read(rows => rows.SumCredits(charge.Id, charge.Remaining!.Value.Currency)).Amount ?? 0);
+}
