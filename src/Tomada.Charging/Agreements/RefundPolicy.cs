@@ -23,15 +23,15 @@ public static class RefundPolicy
             return false;
         }
 
+        if (payment.Amount.Currency != adjustment.Total.Currency)
+        {
+            return false;
+        }
+
         // After a default, release 1.2 showed the rebate as not owed. Staff must decide on it.
         if (adjustment.Rebate is not null && payment.State == PaymentState.WrittenOff)
         {
             return true;
-        }
-
-        if (payment.Amount.Currency != adjustment.Total.Currency)
-        {
-            return false;
         }
 
         return payment.To == adjustment.Payer

@@ -180,7 +180,9 @@ internal sealed class BankService(
             Complete = (own, period) => own with
             {
                 PartnerName = state.Members.GetValueOrDefault(own.Partner)?.Name,
-                PayeeHold = own.IsIncoming ? null : holds.Find(own.Reference, own.Partner),
+                PayeeHold = own.IsIncoming
+                    ? null
+                    : holds.Find(own.Reference, own.Partner, own.Payment.Amount.Currency),
                 IsReportedAgain = state.Of(Tables.PaymentContests)
                     .GetValueOrDefault(own.Id)?.ReportedAgainAt is not null,
                 RestoredAtMs = state.MayPrecede(period.Until!.Value, restoredMs)

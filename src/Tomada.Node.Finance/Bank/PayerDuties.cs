@@ -115,7 +115,7 @@ internal sealed class PayerDuties(
                where payment.From == ledger.Self
                where payment.State is PaymentState.Instructed or PaymentState.Overdue
                let reference = PaymentReference.Of($"{state.Network}", each.Period, payment.Number)
-               let hold = holds.Find(reference, payment.To)
+               let hold = holds.Find(reference, payment.To, payment.Amount.Currency)
                where hold is not null
                select new Owed(
                    reference, $"Payment {reference}", payment.To, payment.Amount, each.Due, hold),
@@ -124,7 +124,7 @@ internal sealed class PayerDuties(
                where debt.Payer == ledger.Self && debt.State == AdjustmentState.Due
                select new Owed(
                    each.Reference, each.Name, debt.Payee, debt.Owed, debt.Due,
-                   holds.Find(each.Reference, debt.Payee)),
+                   holds.Find(each.Reference, debt.Payee, debt.Total.Currency)),
         ];
     }
 

@@ -124,8 +124,9 @@ public sealed class AgreementBookTests
     [Theory]
     [InlineData("br-aaa", "BRL", "Instructed Reported Overdue Contested WrittenOff SetOff")]
     [InlineData("br-ccc", "BRL", "Instructed Overdue WrittenOff")]
-    [InlineData("br-aaa", "EUR", "WrittenOff")]
-    public void A_refund_waits_only_for_its_payees_money_in_that_currency_or_after_a_default(
+    [InlineData("br-aaa", "EUR", "")]
+    [InlineData("br-ccc", "EUR", "")]
+    public void A_refund_waits_only_for_its_payees_money_in_that_currency(
         string to, string currency, string held)
     {
         Adjustment rebate = Last([Compute(s_cpo, Terms(1, from: 5), 900)]);

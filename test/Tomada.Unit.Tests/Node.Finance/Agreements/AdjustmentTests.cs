@@ -151,6 +151,31 @@ public sealed class AdjustmentTests
         Assert.Empty(await cpo.ListDutiesAsync());
     }
 
+    [Theory]
+    [InlineData(false, "BRL", "PAYEE_LATE")]
+    [InlineData(false, "EUR", null)]
+    [InlineData(true, "BRL", "PAYEE_LATE")]
+    [InlineData(true, "EUR", null)]
+    public async Task A_late_or_written_off_payment_holds_a_rebate_only_in_its_currency(
+        bool isWrittenOff, string currency, string? hold)
+    {
+        if (isWrittenOff)
+        {
+            WriteOffPeriod1(daysAgo: 1);
+        }
+        else
+        {
+            _billing.Bill(A, B);
+            _billing.Close(pays: false);
+            _billing.Pass(TimeSpan.FromDays(4));
+        }
+
+        await using TestCompany cpo = new(_billing.World, B);
+        cpo.Agree(1, 150, currency: currency);
+
+        Assert.Equal(hold, await cpo.FindHoldAsync());
+    }
+
     [Fact]
     public async Task A_payer_records_one_amount_up_to_the_computed_one()
     {

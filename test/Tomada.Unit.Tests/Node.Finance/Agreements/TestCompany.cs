@@ -63,15 +63,16 @@ internal sealed class TestCompany : IAsyncDisposable
         _issuer.FindRepeatedCredit(_chain.Newest.State, body) is null;
 
     /// <summary>Lets both companies sign a rebate, and returns its reference.</summary>
-    public string Agree(int period, long amount, long? partners = null)
+    public string Agree(int period, long amount, long? partners = null, string currency = "BRL")
     {
         Store.Sign(_partner, (_, step) => step with { Computes = ResultOf(amount) });
         Receive(step => step with { Computes = ResultOf(partners ?? amount) });
         return $"{Accounts.List().Last(each => each.Debt.Period == period).Reference}";
 
         Rebate ResultOf(long net) => new(
-            B, A, period, [], [new(null, false, 1, AdHocBilling.Brl(net), AdHocBilling.Brl(0))],
-            Digest.Zero);
+            B, A, period, [], [new(null, false, 1, MoneyOf(net), MoneyOf(0))], Digest.Zero);
+
+        Money MoneyOf(long units) => new(units, Currency.Parse(currency));
     }
 
     /// <summary>Stores a step of the partner. No signature is checked.</summary>
