@@ -89,5 +89,9 @@ internal sealed class BankSession(BankJournal journal, BankLedger ledger, Paymen
 
     private MatchInput Input() => new(
         ledger.Network, ledger.Company, accounts, [.. ledger.Open()], Find,
-        ledger.Edition.ConfirmsWithoutReport);
+        ledger.Edition.ConfirmsWithoutReport)
+    {
+        Sellers =
+            [.. ledger.Rebates.SelectMany(x => new[] { x.Payment.From, x.Payment.To }).Distinct()],
+    };
 }

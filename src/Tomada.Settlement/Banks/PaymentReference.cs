@@ -63,18 +63,16 @@ public sealed record PaymentReference(string Network, int Period, int Number)
     /// <summary>Both companies derive the number, because no ledger record gives them one.
     /// </summary>
     public static PaymentReference OfRebate(Digest network, Rebate rebate, Currency currency) =>
-        Derive(
-            network, rebate.Period,
-            Digest.Of(Encoding.UTF8.GetBytes($"{rebate.Cpo} {rebate.Emsp} {currency}")));
+        OfPair($"{network}", rebate.Period, rebate.Cpo, rebate.Emsp, currency, isOutside: false);
 
     /// <summary>The reference of a credit has the same form as that of a rebate.</summary>
     public static PaymentReference OfCredit(Digest network, IssuedCredit credit) =>
-        Derive(network, credit.Terms.NettedIn, credit.Id);
+        Derive($"{network}", credit.Terms.NettedIn, credit.Id);
 
     /// <summary>So has that of an invoice to an eMSP outside the network.</summary>
     public static PaymentReference OfOutside(
-        Digest network, int period, CompanyId cpo, CompanyId emsp, Currency currency) => Derive(
-        network, period, Digest.Of(Encoding.UTF8.GetBytes($"outside {cpo} {emsp} {currency}")));
+        Digest network, int period, CompanyId cpo, CompanyId emsp, Currency currency) =>
+        OfPair($"{network}", period, cpo, emsp, currency, isOutside: true);
 
     public static PaymentReference Of(Digest network, Adjustment adjustment) =>
         adjustment.Rebate is { } rebate
@@ -123,11 +121,17 @@ public sealed record PaymentReference(string Network, int Period, int Number)
         return read.IsRebate == isRebate ? read : null;
     }
 
-    private static PaymentReference Derive(Digest network, int period, Digest hash)
+    internal static PaymentReference OfPair(
+        string network, int period, CompanyId cpo, CompanyId emsp, Currency currency,
+        bool isOutside) => Derive(
+        network, period, Digest.Of(Encoding.UTF8.GetBytes(
+            $"{(isOutside ? "outside " : "")}{cpo} {emsp} {currency}")));
+
+    private static PaymentReference Derive(string network, int period, Digest hash)
     {
         uint place =
             BinaryPrimitives.ReadUInt32BigEndian(hash.ToArray()) % (int.MaxValue - RebateNumberMin);
-        return Of(network.ToString(), period, RebateNumberMin + (int)place);
+        return Of(network, period, RebateNumberMin + (int)place);
     }
 
     private static string ToBase36(int value, int digits) =>

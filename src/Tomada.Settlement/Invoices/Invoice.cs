@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Primitives;
+using Tomada.Settlement.Banks;
 
 namespace Tomada.Settlement.Invoices;
 
@@ -120,7 +121,10 @@ internal sealed record Invoice(
     public DateOnly? PayBy { get; init; }
 
     /// <summary>The seller's account, for an invoice that is paid by transfer.</summary>
-    public string? PayTo { get; init; }
+    public PaymentAccount? PayTo { get; init; }
+
+    /// <summary>Whether a roaming partner must pay this document by transfer.</summary>
+    public bool AsksForTransfer => Charges.Key.IsOutside && !IsCreditNote && Cancels is null;
 
     /// <summary>Whether a restore may have lost sales that only this node had.</summary>
     public bool MayDifferFromCdrs { get; init; }

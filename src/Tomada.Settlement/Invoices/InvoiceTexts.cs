@@ -118,8 +118,13 @@ public sealed class InvoiceTexts
         string due = invoice.PayBy is { } day && !(day < invoice.IssuedOn)
             ? this[$"by {Day(day)}", $"até {Day(day)}"]
             : this["on receipt", "à vista"];
-        string account =
-            invoice.PayTo is { } to ? this[$" Our account is {to}.", $" Nossa conta é {to}."] : "";
+        string? to = InvoiceParty.Clean(invoice.PayTo switch
+        {
+            null => null,
+            { Iban: { } iban } => $"IBAN {iban}",
+            var x => $"{x.Bic ?? x.BankCode} {x.Branch} {x.Number}",
+        });
+        string account = to is null ? "" : this[$" Our account is {to}.", $" Nossa conta é {to}."];
         return this[
             $"Pay {due}, by transfer with the reference {reference}.",
             $"Pague {due}, por transferência com a referência {reference}."] + account;

@@ -4,6 +4,7 @@ using System.Xml;
 using System.Xml.Linq;
 using Tomada.Api.Control;
 using Tomada.Primitives;
+using Tomada.Settlement.Banks;
 
 namespace Tomada.Settlement.Invoices;
 
@@ -17,9 +18,10 @@ internal sealed class InvoiceUbl(Invoice invoice)
     private const string En16931 = "urn:cen.eu:en16931:2017";
     private const string Peppol = "urn:fdc:peppol.eu:2017:poacc:billing:";
 
-    // UNTDID 4461. The Dutch rule NL-R-008 does not allow the first.
+    // UNTDID 4461.
     private const string ClearingBetweenPartners = "97";
     private const string NotDefined = "1";
+    private const string CreditTransfer = "30";
     private const string StandingAgreement = "57";
 
     private static readonly XNamespace s_cac = Ubl + "CommonAggregateComponents-2";
@@ -39,12 +41,7 @@ internal sealed class InvoiceUbl(Invoice invoice)
             Header(),
             Group("AccountingSupplierParty", Party(invoice.Seller)),
             Group("AccountingCustomerParty", Party(invoice.Buyer)),
-            Group("PaymentMeans", Field("PaymentMeansCode", invoice switch
-            {
-                _ when invoice.IsWithin("NL") => StandingAgreement,
-                { Charges.Key: { IsRebate: true } or { IsOutside: true } } => NotDefined,
-                _ => ClearingBetweenPartners,
-            })),
+            PaymentMeans(),
             Group("PaymentTerms", Field("Note", _texts.Terms(invoice))),
             Totals(invoice.Charges.Amounts),
             invoice.Charges.Lines.Select(Line)).Save(writer);
@@ -69,12 +66,21 @@ internal sealed class InvoiceUbl(Invoice invoice)
 
     private static XElement Scheme(string id) => Group("TaxScheme", Field("ID", id));
 
+    private static XElement Account(PaymentAccount account) => Group(
+        "PayeeFinancialAccount",
+        Field("ID", account.Iban ?? InvoiceParty.Clean($"{account.Branch} {account.Number}")),
+        Field("Name", InvoiceParty.Clean(account.Name)),
+        InvoiceParty.Clean(account.Bic ?? account.BankCode) is { } bank
+            ? Group("FinancialInstitutionBranch", Field("ID", bank))
+            : null);
+
     private object?[] Header() =>
     [
         Field("CustomizationID", invoice.IsPeppol ? $"{En16931}#compliant#{Peppol}3.0" : En16931),
         Field("ProfileID", invoice.IsPeppol ? $"{Peppol}01:1.0" : null),
         Field("ID", invoice.IssuedOn is null ? $"DRAFT-{invoice.Number}" : invoice.Number),
         Field("IssueDate", Day(invoice.IssuedOn ?? invoice.Charges.Until)),
+        Field("DueDate", Day(DueOn())),
         Field($"{_kind}TypeCode", invoice.IsCreditNote ? "381" : "380"),
         Field("Note", string.Join(' ', _texts.Notes(invoice))),
         Field("DocumentCurrencyCode", invoice.Currency.Code),
@@ -95,6 +101,31 @@ internal sealed class InvoiceUbl(Invoice invoice)
             Field("DocumentDescription", _texts.Annex),
             Attachment()),
     ];
+
+    /// <summary>A netted invoice has none, so that no program schedules a payment for it.</summary>
+    private DateOnly? DueOn() =>
+        invoice.AsksForTransfer ? new[] { invoice.PayBy, invoice.IssuedOn }.Max() : null;
+
+    private XElement PaymentMeans()
+    {
+        InvoiceKey key = invoice.Charges.Key;
+        PaymentAccount? account = invoice.AsksForTransfer ? invoice.PayTo : null;
+        bool isPaidAlone = invoice.AsksForTransfer || (key.IsRebate && invoice.Cancels is null);
+
+        // BR-61 needs an account for a transfer. DK-R-005 and NL-R-008 allow only some codes.
+        string code = key switch
+        {
+            _ when account is not null && !invoice.IsWithin("DK") => CreditTransfer,
+            _ when invoice.IsWithin("NL") => StandingAgreement,
+            { IsRebate: true } or { IsOutside: true } => NotDefined,
+            _ => ClearingBetweenPartners,
+        };
+        return Group(
+            "PaymentMeans",
+            Field("PaymentMeansCode", code),
+            Field("PaymentID", isPaidAlone ? invoice.Charges.Reference : null),
+            account is null ? null : Account(account));
+    }
 
     /// <summary>Embeds the annex, because Peppol carries only this one file.</summary>
     private XElement? Attachment()

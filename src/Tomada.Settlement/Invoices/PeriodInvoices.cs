@@ -191,17 +191,8 @@ public sealed class PeriodInvoices(
         }
     }
 
-    private static bool Stands(InvoiceAnswer invoice) =>
+    internal static bool Stands(InvoiceAnswer invoice) =>
         invoice is { IssuedOn: not null, Cancels: null, CanceledBy: null };
-
-    private static string? DescribeAccount(PaymentAccounts accounts, InvoiceKey key) =>
-        InvoiceParty.Clean(accounts.Find(key.Seller, key.Currency) switch
-        {
-            { Iban: { } iban } => $"IBAN {iban}",
-            { Number: not null } x => $"{x.Bic ?? x.BankCode} {x.Branch} {x.Number}",
-            { PixKey: { } pix } => $"Pix {pix}",
-            _ => null,
-        });
 
     /// <summary>A rebate names its period's invoice, also if both are issued together.</summary>
     private static Invoice WithCorrected(Invoice invoice, IEnumerable<InvoiceAnswer> issued)
@@ -278,7 +269,9 @@ public sealed class PeriodInvoices(
                 PayBy = each.Key.IsOutside
                     ? OutsideDeadline.Of(period.Until!.Value, source.OutsidePayWithin, zone.Id).Day
                     : LastDay(source.Rules?.PaymentMs),
-                PayTo = each.Key.IsOutside ? DescribeAccount(accounts, each.Key) : null,
+                PayTo = each.Key.IsOutside
+                    ? accounts.Find(each.Key.Seller, each.Key.Currency)
+                    : null,
                 MayDifferFromCdrs = each.Key.IsOutside
                     && source.MayLackInvoices(period with { Until = period.From }),
             }),

@@ -126,7 +126,8 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
     private void Place(JournalEntry entry)
     {
         BankEntry bank = entry.Bank;
-        var mentions = bank.FindReferences(input.Network);
+        var mentions = bank.FindReferences(input.Network)
+            .AddRange(QuotedInvoices.FindAll(bank.Texts.Prepend(bank.EndToEndId), input));
         OwnPayment[][] named =
         [
             .. mentions.Select(mention => mention.Readings

@@ -109,6 +109,9 @@ public sealed record MatchInput(
     Func<PaymentId, OwnPayment?> Find,
     bool ConfirmsWithoutReport)
 {
+    /// <summary>The other companies that may have issued the document of an adjustment.</summary>
+    public ImmutableArray<CompanyId> Sellers { get; init; } = [];
+
     /// <summary>Whether the company has listed an account with which to compare files.</summary>
     public bool ChecksAccount { get; } =
         Accounts.Accounts.Any(each => each.Company == Company && each.HasAccount);

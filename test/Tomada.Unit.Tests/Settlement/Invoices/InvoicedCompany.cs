@@ -113,10 +113,13 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
 
     public bool IsRestored { get; set; }
 
+    /// <summary>Whether the buyers are roaming partners.</summary>
+    public bool IsOutside { get; set; }
+
     public PeriodInvoices Invoices(int period = 1, InvoiceTexts? language = null) => new(
         new InvoiceSource(
             Digest.Parse(new string('d', 64)), period,
-            stop => Statement.OpenAsync((_, _) => Task.FromResult(Page(period)), stop),
+            stop => OpenAsync(period, stop),
             () => new PaymentAccounts([.. Details]),
             _ => new PutLocation(
                 LocationId.Parse($"{id}/posto"), LocationName, "BR-101, km 5", "Aracaju",
@@ -124,6 +127,7 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
             id.StartsWith("br", StringComparison.Ordinal) ? "America/Bahia" : "Europe/Berlin")
         {
             MayLackInvoices = _ => IsRestored,
+            OutsidePayWithin = TimeSpan.FromDays(30),
             Rebates = _rebates.FindAll(each => each.Rebate.Period == period),
         },
         new InvoiceArchive(Data, records: Data), InvoiceTexts.English, language);
@@ -181,6 +185,15 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
         _claims.TryAdd(period, []);
         _claims[period].Add(claim);
         return claim;
+    }
+
+    private async Task<Statement> OpenAsync(int period, CancellationToken stop)
+    {
+        Statement all = await Statement.OpenAsync((_, _) => Task.FromResult(Page(period)), stop);
+        return IsOutside
+            ? Statement.OfOutside(
+                all.Company, all.Period, await all.LinesAsync(stop).ToListAsync(stop), default)
+            : all;
     }
 
     private StatementPageAnswer Page(int period)
