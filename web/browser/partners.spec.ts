@@ -139,6 +139,11 @@ async function invoice(page: Page, month: string): Promise<void> {
   await expect(page.getByText('No month with sales is closed yet')).toBeVisible();
   await act(page, 'Close the month now', (dialog) => expect(dialog).toContainText(month));
   await expect(page.getByText('The current month is closed.')).toBeVisible();
+  await open(page, '#/finance/invoices');
+  await expect(page.getByRole('link', { name: /Issue the invoices \d+ to do$/ })).toBeVisible();
+  await expect(page.getByRole('region', { name: `Roaming partners, ${month}` }).getByRole('listitem'))
+    .toHaveText([/Draft/, /Draft/]);
+  await open(page, '#/finance/partners/invoices');
   await act(page, 'Issue invoices', (dialog) => dialog.getByLabel('Language').selectOption('en'));
   const invoices = page.getByRole('region', { name: `Your invoices for ${month}` }).getByRole('listitem');
   await expect(invoices).toHaveText([/Issued on/, /Issued on/]);

@@ -86,6 +86,7 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(DecideDetailsRequest))]
 [JsonSerializable(typeof(RemoveCompanyRecordRequest))]
 [JsonSerializable(typeof(SaveCompanyRecordRequest))]
+[JsonSerializable(typeof(InvoiceDraftsAnswer))]
 [JsonSerializable(typeof(InvoiceListAnswer))]
 [JsonSerializable(typeof(IssueInvoicesRequest))]
 [JsonSerializable(typeof(ConfirmRestoreRequest))]

@@ -11,6 +11,18 @@ namespace Tomada.Api.Control;
 public sealed record InvoiceListAnswer(
     int Period, InvoiceAnswer[] Items, ExpectedInvoiceAnswer[] Expected);
 
+/// <summary>The invoices that are not issued yet.</summary>
+/// <param name="Items">The periods that have drafts, and then the months, the oldest first.</param>
+/// <param name="Complete">False while the node cannot read the newest period or month. An older one
+/// that it cannot read, for example after pruning, is left out.</param>
+public sealed record InvoiceDraftsAnswer(PeriodDraftsAnswer[] Items, bool Complete);
+
+/// <summary>A closed period that has drafts.</summary>
+/// <param name="Period">Its number. For roaming partners, a month such as 202701.</param>
+/// <param name="Outside">Whether it is such a month.</param>
+/// <param name="Drafts">The number of its drafts, including those that have problems.</param>
+public sealed record PeriodDraftsAnswer(int Period, bool Outside, int Drafts);
+
 /// <summary>An invoice, or a credit note if its total is negative.</summary>
 /// <param name="Number">The document's number. A draft has the number that it will get.</param>
 /// <param name="Buyer">The ID of the company that receives it.</param>

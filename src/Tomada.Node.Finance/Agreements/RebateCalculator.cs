@@ -76,7 +76,8 @@ internal sealed class RebateCalculator(
         }
     }
 
-    private static int LastClosed(LedgerState state) =>
+    /// <summary>Returns the number of the newest period that is netted; 0 if none is.</summary>
+    public static int LastClosed(LedgerState state) =>
         state.Periods.Values.First(each => each.State is PeriodState.Open or PeriodState.CutOff)
             .Number - 1;
 

@@ -47,9 +47,17 @@ internal sealed class InvoiceEndpoints(
 
     // Holds one item while documents are being issued.
     private readonly Channel<bool> _issuing = Channel.CreateBounded<bool>(1);
+    private InvoiceWatch? _watch;
+
+    public InvoiceWatch Watch => LazyInitializer.EnsureInitialized(
+        ref _watch, () => new(ListPeriodsAsync, ListAsync, ledger.Wall));
 
     public static void Map(ControlRoutes routes, Func<InvoiceEndpoints> self)
     {
+        routes.Get(
+            new("/invoices", "listInvoiceDrafts", StaffRole.Look,
+                "List the closed periods and partners' months that have invoices to issue."),
+            context => self().Watch.RefreshAsync(context.RequestAborted));
         routes.Get(
             new("/invoices/{period:int}", "listInvoices", StaffRole.Look,
                 "List this company's invoices and drafts for a closed period.", s_period),
@@ -86,7 +94,9 @@ internal sealed class InvoiceEndpoints(
         await _issuing.Writer.WriteAsync(true, context.RequestAborted);
         try
         {
-            return await issue();
+            InvoiceListAnswer list = await issue();
+            Watch.NoteIssue(list.Period);
+            return list;
         }
         finally
         {
@@ -94,29 +104,45 @@ internal sealed class InvoiceEndpoints(
         }
     }
 
-    /// <summary>Lists the invoices of the last closed period; null if there is none.</summary>
-    public async Task<InvoiceListAnswer?> ListNewestAsync(CancellationToken stop)
+    /// <summary>
+    /// A company that invoices elsewhere has entered no tax ID, so its drafts are no duty. Those of
+    /// an unpaid month of roaming partners always are, because nobody pays without them.
+    /// </summary>
+    private async Task<InvoicedPeriod[]> ListPeriodsAsync(CancellationToken stop)
     {
-        int period = ledger.State.OpenPeriodNumber - 1;
-        return period == 0 ? null : await ListAsync(period, stop);
+        List<OutsideDebt> debts = await outside.ListDebtsAsync(stop);
+        LedgerState state = ledger.State;
+        bool invoicesHere = HasTaxId();
+        var credits = agreements.Credits.ToLookup(each => each.Terms.BookedIn);
+        return
+        [
+            .. from debt in debts
+               where debt.ClosedAt is not null
+               group debt by debt.Period into month
+               orderby month.Key descending
+               select new InvoicedPeriod(
+                   month.Key, IsOutside: true, invoicesHere || month.Any(x => x.Unpaid.Amount != 0),
+                   [.. month.Select(each => each.Total)]),
+            .. from number in Enumerable.Range(1, state.OpenPeriodNumber - 1).Reverse()
+               let isCutOff = state.Periods.GetValueOrDefault(number)?.State == PeriodState.CutOff
+               let signed = rebates.SignedIn(number).Select(each => each.Rebate.Hash())
+               select new InvoicedPeriod(
+                   number, IsOutside: false, invoicesHere,
+                   [isCutOff, credits[number].Count(), .. signed]),
+        ];
     }
 
-    /// <summary>Lists the invoices of the roaming partners' oldest unpaid month that has drafts.
-    /// </summary>
-    public async Task<InvoiceListAnswer?> ListUnissuedOutsideAsync(CancellationToken stop)
+    private bool HasTaxId()
     {
-        foreach (int month in (await outside.ListDebtsAsync(stop))
-            .Where(each => each is { ClosedAt: not null, Unpaid.Amount: not 0 })
-            .Select(each => each.Period).Distinct())
+        try
         {
-            InvoiceListAnswer list = await ListAsync(month, stop);
-            if (list.Items.Any(each => each.IssuedOn is null))
-            {
-                return list;
-            }
+            return details.LoadForInvoices().DetailsOf(ledger.Self)?.TaxId is not null;
         }
-
-        return null;
+        catch (UserException)
+        {
+            // Somebody has entered details, and the page of the invoices shows their error.
+            return true;
+        }
     }
 
     private Task<InvoiceListAnswer> ListAsync(int period, CancellationToken stop) =>

@@ -17,7 +17,8 @@ namespace Tomada.Node.Control;
 
 /// <summary>The routes with which staff decide about eMSPs outside the network.</summary>
 internal sealed class OutsideEndpoints(
-    LedgerClient ledger, EmspService emsp, OcpiService ocpi, OutsideAccounts accounts)
+    LedgerClient ledger, EmspService emsp, OcpiService ocpi, OutsideAccounts accounts,
+    InvoiceEndpoints invoices)
 {
     private const int MonthsShown = 12;
 
@@ -103,6 +104,7 @@ internal sealed class OutsideEndpoints(
         }
 
         await accounts.CloseMonthAsync(context.RequestAborted);
+        invoices.Watch.Wakeup.Set();
         return await ListAsync(context.RequestAborted);
     }
 

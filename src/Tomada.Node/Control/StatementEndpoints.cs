@@ -1,8 +1,10 @@
 using Tomada.Api.Control;
+using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Sessions;
 using Tomada.Node.Statements;
 using Tomada.Primitives;
 
@@ -34,6 +36,15 @@ internal sealed class StatementEndpoints(LedgerClient ledger, StatementPages pag
             PeriodNumber, s_company, s_since, ControlParameter.Before, s_export),
         context => self().ListAsync(context));
 
+    /// <summary>Returns the number, unless it is that of a roaming partners' month.</summary>
+    public static int RequireOnLedger(LedgerState state, int number) =>
+        BillMonth.OfNumber(state, number) is null ? number : throw ControlProblem.NotFound(
+            $"{number} is a month of your roaming partners, and only a settlement period can be "
+            + "reconciled or listed. Compare your books with the file from 'tomada company "
+            + $"statement {number}'.",
+            $"{number} é um mês dos seus parceiros de roaming, e só um período de liquidação pode "
+            + "ser conciliado. Compare seus livros com o extrato desse mês.");
+
     private Task<StatementPageAnswer> ListAsync(HttpContext context)
     {
         CompanyId party = ledger.Self;
@@ -43,7 +54,7 @@ internal sealed class StatementEndpoints(LedgerClient ledger, StatementPages pag
         }
 
         return pages.ReadPageAsync(
-            party, (int)PeriodNumber.Number(context)!,
+            party, RequireOnLedger(ledger.State, (int)PeriodNumber.Number(context)!),
             s_since.Parse(context, Timestamp.Parse, TimeForm),
             ControlParameter.Before.Number(context), s_export.Flag(context),
             context.RequestAborted);

@@ -82,8 +82,9 @@ internal sealed class StatementFileEndpoint(
             $"{string.Join(", ", names[..^1])} or {names[^1]}");
     }
 
-    internal Task<Statement> OpenAsync(int period, CancellationToken stop) =>
-        statements.OpenAsync(period, since: null, range: default, stop);
+    internal Task<Statement> OpenAsync(int period, CancellationToken stop) => statements.OpenAsync(
+        StatementEndpoints.RequireOnLedger(ledger.State, period), since: null, range: default,
+        stop);
 
     internal static ControlProblemException Conflict(Exception failed) => new(
         StatusCodes.Status409Conflict, failed.Message,

@@ -62,25 +62,33 @@ internal static class FinanceFeature
         bank.ListOutside = accounts.ListPaymentsAsync;
         TimeSpan period = HealthLimits.InvoicesPeriod;
         Supervisor tasks = node.GetRequiredService<Supervisor>();
-        tasks.Add(
-            Worker.Every("partner debts", period, accounts.RefreshAsync, new(period, period)));
+        Worker debts =
+            Worker.Every("partner debts", period, accounts.RefreshAsync, new(period, period));
+
+        // The list of things to do must be complete right after a start.
+        debts.Wakeup.Set();
+        tasks.Add(debts);
         node.GetRequiredService<HealthSources>().Add(accounts.CheckHealth);
         return accounts;
     }
 
     private static InvoiceWatch StartInvoiceWatch(IServiceProvider node)
     {
-        InvoiceEndpoints invoices = node.GetRequiredService<InvoiceEndpoints>();
-        Watch(node, "partner invoice drafts", new(invoices.ListUnissuedOutsideAsync));
-        return Watch(node, "invoice drafts", new(invoices.ListNewestAsync));
-    }
+        InvoiceWatch watch = node.GetRequiredService<InvoiceEndpoints>().Watch;
+        LedgerClient ledger = node.GetRequiredService<LedgerClient>();
+        node.GetRequiredService<AgreementStore>().Changed += (_, _) => watch.Wakeup.Set();
+        node.GetRequiredService<Supervisor>().Add(watch.CreateWorker());
+        int netted = 0;
+        node.GetRequiredService<HealthSources>().Add(() =>
+        {
+            int newest = RebateCalculator.LastClosed(ledger.State);
+            if (Interlocked.Exchange(ref netted, newest) != newest)
+            {
+                watch.Wakeup.Set();
+            }
 
-    private static InvoiceWatch Watch(IServiceProvider node, string name, InvoiceWatch watch)
-    {
-        TimeSpan period = HealthLimits.InvoicesPeriod;
-        node.GetRequiredService<Supervisor>()
-            .Add(Worker.Every(name, period, watch.RefreshAsync, new(period, period)));
-        node.GetRequiredService<HealthSources>().Add(watch.CheckHealth);
+            return watch.CheckHealth();
+        });
         return watch;
     }
 

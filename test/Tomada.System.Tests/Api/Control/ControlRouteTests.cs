@@ -254,6 +254,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
 
     private async Task UseInvoicesAsync()
     {
+        await _node.CallAsync("GET /invoices");
         await _node.CallAsync("GET /invoices/1");
         await _node.CallAsync("GET /invoices/2", null, 422);
         await _node.CallAsync("POST /invoices/1/issued", "{}");

@@ -327,15 +327,16 @@ public sealed class RetailPlanTests : IAsyncDisposable
 
     private async Task AssertReadyInvoicesAreADutyAsync()
     {
-        InvoiceListAnswer list = (await ActivatorUtilities
-            .CreateInstance<InvoiceEndpoints>(_cpo.Services).ListNewestAsync(Stop))!;
-        InvoiceWatch watch = new(_ => Task.FromResult<InvoiceListAnswer?>(list));
-        await watch.RefreshAsync(Stop);
+        InvoiceWatch watch = _cpo.Services.GetRequiredService<InvoiceEndpoints>().Watch;
+        Assert.Equal([new(1, Outside: false, Drafts: 1)], (await watch.RefreshAsync(Stop)).Items);
         Assert.Empty(watch.CheckHealth());
 
-        list = list with { Items = [.. list.Items.Select(each => each with { Problems = [] })] };
+        await File.WriteAllTextAsync(
+            Path.Combine(_cpo.Data, "accounts.json"),
+            $$"""{"accounts":[{"company":"{{LedgerWorld.B}}","name":"B","taxId":"1"}]}""", Stop);
         await watch.RefreshAsync(Stop);
         Assert.Equal(11_700, Assert.Single(watch.CheckHealth()).Duty?.Amount?.Amount);
+        Assert.Contains("statement 202803", await ControlAsync("statements/202803", status: 404));
     }
 
     private SignedVoucher SignUnknownVoucher()

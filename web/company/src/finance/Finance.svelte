@@ -55,5 +55,5 @@
   {:else if tab === 'disputes'}<Disputes {accounts} {self} />
   {:else if tab === 'penalties'}<SessionList fees />
   {:else if tab === 'limits'}<Limits {accounts} {facts} />
-  {:else}<MonthEnd {accounts} {self} />{/if}
+  {:else}<MonthEnd {accounts} {self} months={outside.data?.months ?? []} />{/if}
 {/if}

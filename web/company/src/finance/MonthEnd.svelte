@@ -18,7 +18,7 @@
   import { doneSteps } from './steps';
   import { openRebates, openTasks } from './tasks';
 
-  const { accounts, self }: { accounts: Accounts; self: string } = $props();
+  const { accounts, self, months }: { accounts: Accounts; self: string; months: number[] } = $props();
 
   const steps = ['balances', 'invoices', 'pay', 'bank', 'payments', 'periods', 'drivers'] as const;
   const current = $derived(steps.find((each) => each === $address.parts[1]) ?? 'balances');
@@ -30,19 +30,24 @@
   const rebates = $derived(allRebates.filter((each) => each.state !== 'PAID'));
 
   const closed = $derived(accounts.period - 1);
+  // A list from before the newest period or month closed would show it as issued.
+  const newest = $derived(`${closed} ${months[0] ?? ''}`);
   const invoices = resource(
-    async (signal) => (closed > 0 ? control.get('/invoices/{period}', signal, { period: closed }) : null), 15_000);
+    async (signal) => ({ asked: newest, ...await control.get('/invoices', signal) }), 15_000);
+  const isListed = $derived(
+    (closed > 0 || months.length > 0) && invoices.data?.asked === newest && invoices.data.complete);
   const bills = resource((signal) => control.get('/driver-bills', signal), 15_000);
-  const drafts = $derived(invoices.data?.items.filter((each) => each.issuedOn === null).length);
+  const unissued = $derived(invoices.data?.items ?? []);
+  const drafts = $derived(unissued.reduce((sum, each) => sum + each.drafts, 0));
   const tasks = $derived<Record<string, number>>({
     ...openTasks(accounts.open, rebates, self),
-    invoices: drafts ?? 0,
+    invoices: drafts,
     drivers: bills.data?.totals.length && !bills.data.exported ? 1 : 0,
   });
   const own = $derived(accounts.open.filter(({ payment }) => [payment.from, payment.to].includes(self)));
   const done = $derived(doneSteps({
     hasClosed: closed > 0,
-    drafts,
+    drafts: isListed ? drafts : undefined,
     // A held refund is no task yet, but it is still unpaid.
     toPay: Math.max(tasks.pay ?? 0, openRebates(rebates, self).pay.length),
     unconfirmed: agreements.data ? own.length + rebates.length : undefined,
@@ -81,7 +86,7 @@
         <div class="stack content">
           <p class="soft">{$t(`step.${step}.hint`)}</p>
           {#if step === 'balances'}<Balances {accounts} {rebates} {self} />
-          {:else if step === 'invoices'}<Invoices {accounts} />
+          {:else if step === 'invoices'}<Invoices {accounts} {months} {unissued} changed={invoices.refresh} />
           {:else if step === 'drivers'}<DriverBills />
           {:else if step === 'pay' || step === 'bank'}<Bank {step} />
           {:else if step === 'payments'}

@@ -11,7 +11,14 @@
 
   type Amounts = components['schemas']['InvoiceAmounts'];
 
-  const { period, title }: { period: number; title?: string } = $props();
+  interface Props {
+    period: number;
+    title?: string;
+    /** Whether to warn of the sessions that are not billed yet. */
+    warns?: boolean;
+    changed?: () => void;
+  }
+  const { period, title, warns = true, changed }: Props = $props();
 
   const kinds = ['pdf', 'ubl', 'draftUbl', 'annex', 'notaFiscal'] as const;
   const file = $derived(`/control/v1/invoices/${period}/file`);
@@ -39,6 +46,7 @@
     }
     [buyer, isHeld, notIssued] = ['', false, false];
     list.refresh();
+    changed?.();
   }
 
   const issue = () => send({ buyer: buyer || null, language: chosenLanguage || null });
@@ -59,9 +67,9 @@
 
 <Loaded from={list}>
   {#snippet children({ items, expected })}
-    <section class="card stack" aria-labelledby="sent">
+    <section class="card stack" aria-labelledby="sent-{period}">
       <div class="actions spread">
-        <h2 id="sent">{title ?? $t('sent', { n: period })}</h2>
+        <h2 id="sent-{period}">{title ?? $t('sent', { n: period })}</h2>
         <div class="actions">
           {#if items.length > 0}<a class="button" href={file} download>{$t('all')}</a>{/if}
           {#if ready.length > 0}
@@ -93,7 +101,7 @@
           {/if}
         </div>
       </div>
-      <Unbilled />
+      {#if warns}<Unbilled />{/if}
       <ul class="rows">
         {#each items as { number, buyer: company, issuedOn, amounts, files, problems, warnings, cancels, canceledBy, rebate } (number)}
           <li class="stack" aria-label={number}>

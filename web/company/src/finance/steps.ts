@@ -3,7 +3,7 @@ import type { components } from '../api-types';
 
 export interface Progress {
   hasClosed: boolean;
-  /** The invoices of the last closed period that are not issued; undefined until that is known. */
+  /** The invoices of all closed periods that are not issued; undefined until that is known. */
   drafts: number | undefined;
   /** The payments that the company must still make. */
   toPay: number;
