@@ -56,6 +56,8 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
 
     public FakeEmsp Emsp { get; }
 
+    public Node.Hosting.BusinessServices Services => _node.Services;
+
     public CpoService Cpo => _node.Services.Cpo;
 
     /// <summary>The start and stop commands that stations received.</summary>

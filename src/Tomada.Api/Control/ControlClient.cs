@@ -142,6 +142,14 @@ public sealed class ControlClient : IDisposable
         $"driver-bills/file?month={Uri.EscapeDataString(month)}"
         + (isRestored ? "&restored=true" : ""), stop);
 
+    /// <summary>Gets the sums of the journal; by default of the last month.</summary>
+    public Task<JournalAnswer> JournalAsync(string? month, CancellationToken stop) =>
+        GetAsync<JournalAnswer>($"journal?month={Uri.EscapeDataString(month ?? "")}", stop);
+
+    /// <summary>Gets the lines of a month's journal as CSV for a spreadsheet.</summary>
+    public Task<byte[]> JournalFileAsync(string month, CancellationToken stop) =>
+        GetBytesAsync($"journal/file?bom=true&month={Uri.EscapeDataString(month)}", stop);
+
     /// <summary>Gets a page of a period's claims for an export, newest first.</summary>
     public Task<StatementPageAnswer> StatementAsync(
         int period, CompanyId? company, long? before, CancellationToken stop) =>

@@ -101,6 +101,7 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(SessionHistoryAnswer))]
 [JsonSerializable(typeof(SessionTotalsAnswer))]
 [JsonSerializable(typeof(DriverBillsAnswer))]
+[JsonSerializable(typeof(JournalAnswer))]
 [JsonSerializable(typeof(PriceSamplesRequest))]
 [JsonSerializable(typeof(PriceSamplesAnswer))]
 [JsonSerializable(typeof(SessionDetailAnswer))]

@@ -93,7 +93,16 @@ public sealed record CdrPageAnswer(
     string[] Disputable,
     bool Complete,
     [property: JsonIgnore(Condition = WhenWritingNull)] long? Before,
-    Dispute[]? Disputes = null);
+    Dispute[]? Disputes = null)
+{
+    /// <summary>This company's CDRs on this page that have a credit outside the ledger.</summary>
+    public AdjustedCdrAnswer[] Adjusted { get; init; } = [];
+}
+
+/// <summary>A CDR that has a credit outside the ledger.</summary>
+/// <param name="Id">Its ID.</param>
+/// <param name="Remaining">What remains of its total after all credits.</param>
+public sealed record AdjustedCdrAnswer(string Id, Money Remaining);
 
 /// <summary>A page of one company's claims in a settlement period, newest trip first.</summary>
 /// <param name="Company">The company that pays or is paid.</param>

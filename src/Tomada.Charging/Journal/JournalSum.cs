@@ -16,17 +16,18 @@ public enum SumKind
     /// <summary>Sessions whose amount is not final. This one is never stored.</summary>
     Estimates = 8,
 
-    /// <summary>Everything that the company sold, except its drivers' sessions at other CPOs.
-    /// </summary>
-    Revenue = 9,
-
-    /// <summary>The part of it that other companies owe.</summary>
-    RoamingRevenue = 10,
+    /// <summary>The day's amounts of <see cref="JournalAccount.Drivers"/>. Those of the other
+    /// accounts follow in their order.</summary>
+    Drivers = 9,
+    Partners = 10,
+    Members = 11,
+    Purchases = 12,
+    Payments = 13,
 }
 
 /// <summary>A part of a sum that the journal keeps, so that no total reads every line.</summary>
 /// <param name="Kind">What it adds up.</param>
-/// <param name="At">For revenue, the number of the line's day. All other sums follow the start of
+/// <param name="At">For an account, the number of the day. All other sums follow the start of
 /// the session in quarter hours, which make up the days of any time zone.</param>
 /// <param name="Role">The company's part in the charges.</param>
 /// <param name="Type">Their kind.</param>
@@ -80,22 +81,22 @@ public readonly record struct JournalSum(
 
     private static IEnumerable<JournalSum> Of(JournalLine line, JournalItem item)
     {
+        // Money that was written off has not moved.
+        if (item is { Type: ChargeType.Payment, IsWrittenOff: true })
+        {
+            return [];
+        }
+
         ChargeRole role = item.Role ?? ChargeRole.Visitor;
         JournalSum sum = new(default, item.StartedAt.UnixMs / SlotMs, role, item.Type, "", 0);
-        JournalSum daily = sum with { At = line.Day.DayNumber };
+        SumKind account = SumKind.Drivers + (line.Account - JournalAccount.Drivers);
+        JournalSum daily = sum.For(account, item.Total) with { At = line.Day.DayNumber };
         return line.Account switch
         {
-            JournalAccount.Drivers when role == ChargeRole.Roaming =>
-                [sum.For(SumKind.Billed, item.Total)],
-            JournalAccount.Drivers =>
-                [sum.For(SumKind.Billed, item.Total), daily.For(SumKind.Revenue, item.Total)],
-            JournalAccount.Partners or JournalAccount.Members =>
-            [
-                sum.For(SumKind.Receivable, item.Total), daily.For(SumKind.Revenue, item.Total),
-                daily.For(SumKind.RoamingRevenue, item.Total),
-            ],
-            JournalAccount.Purchases => [sum.For(SumKind.Payable, item.Total)],
-            _ => [],
+            _ when item.Type is ChargeType.Rebate or ChargeType.Payment => [daily],
+            JournalAccount.Drivers => [daily, sum.For(SumKind.Billed, item.Total)],
+            JournalAccount.Purchases => [daily, sum.For(SumKind.Payable, item.Total)],
+            _ => [daily, sum.For(SumKind.Receivable, item.Total)],
         };
     }
 

@@ -80,28 +80,30 @@ internal static class CdrsCommand
             parsed.GetValue(s_from),
             parsed.GetValue(s_until));
         Dictionary<ChargeId, Dispute> disputes = [];
+        Dictionary<string, Money> adjusted = [];
 
         // A period also nets refunds of the CDRs of earlier periods.
         CdrFilter anyPeriod = filter with { Period = null };
         List<Cdr> read = await ReadAsync(
             control,
             each => (disputes.ContainsKey(each.Session) ? anyPeriod : filter).Takes(each),
-            each => disputes[each.Session] = each, stop);
+            each => disputes[each.Session] = each, stop,
+            each => adjusted[each.Id] = each.Remaining);
         List<Cdr> found =
             read.FindAll(each => filter.Takes(each, disputes.GetValueOrDefault(each.Session)));
         switch (parsed.GetValue(s_csv))
         {
             case "-":
-                Console.Write(Csv(found, disputes));
+                Console.Write(Csv(found, disputes, adjusted));
                 break;
             case { } file:
-                await WriteAsync(file, Csv(found, disputes), stop);
+                await WriteAsync(file, Csv(found, disputes, adjusted), stop);
                 Console.WriteLine($"Wrote {Display.Count(found.Count, "CDR")} to {file}.");
                 break;
             default:
-                Show(found, disputes);
+                Show(found, disputes, adjusted);
                 Console.Write(filter.Period is { } period ? Netted(read, disputes, period) : "");
-                Console.WriteLine(Summary(found, disputes));
+                Console.WriteLine(Summary(found, disputes, adjusted));
                 break;
         }
 
@@ -111,7 +113,7 @@ internal static class CdrsCommand
 
     internal static async Task<List<Cdr>> ReadAsync(
         ControlClient control, Func<Cdr, bool> isWanted, Action<Dispute>? takeDispute,
-        CancellationToken stop)
+        CancellationToken stop, Action<AdjustedCdrAnswer>? takeAdjusted = null)
     {
         List<Cdr> found = [];
         long? before = null;
@@ -119,6 +121,7 @@ internal static class CdrsCommand
         {
             CdrPageAnswer page = await control.CdrsAsync(before, stop);
             Array.ForEach(page.Disputes ?? [], each => takeDispute?.Invoke(each));
+            Array.ForEach(page.Adjusted ?? [], each => takeAdjusted?.Invoke(each));
             found.AddRange(page.Items.Where(isWanted));
             if (before is null && !page.Complete)
             {
@@ -136,7 +139,8 @@ internal static class CdrsCommand
 
     /// <summary>Ids and numbers alone: nothing in it needs a quote.</summary>
     internal static string Csv(
-        IEnumerable<Cdr> cdrs, IReadOnlyDictionary<ChargeId, Dispute> disputes)
+        IEnumerable<Cdr> cdrs, IReadOnlyDictionary<ChargeId, Dispute> disputes,
+        Dictionary<string, Money>? adjusted = null)
     {
         StringBuilder text = new(
             "session,home,owner,evse,from,until,energyWh,total,currency,state,period,"
@@ -148,14 +152,15 @@ internal static class CdrsCommand
                 each.Session, each.Home, each.Owner, each.Evse, each.Period.From, each.Period.Until,
                 each.EnergyWh, each.Total, each.Total.Currency,
                 each.State.ToString().ToUpperInvariant(), each.SettledIn ?? dispute?.ChargedIn,
-                OwedFor(each, dispute)));
+                OwedFor(each, dispute, adjusted)));
         }
 
         return text.ToString();
     }
 
     /// <summary>A netted CDR stays settled on the ledger, whatever happens to its charge.</summary>
-    internal static (CdrState State, string Text) StateOf(Cdr cdr, Dispute? dispute)
+    internal static (CdrState State, string Text) StateOf(
+        Cdr cdr, Dispute? dispute, Dictionary<string, Money>? adjusted = null)
     {
         CdrState state = (cdr.State, dispute?.State) switch
         {
@@ -169,13 +174,15 @@ internal static class CdrsCommand
             : state.ToString().ToLowerInvariant();
         string when = state == cdr.State ? "in" : "after period";
         string text = cdr.SettledIn is { } period ? $"{word} {when} {period}" : word;
-        Money owed = OwedFor(cdr, dispute);
-        return (state, owed.Amount > 0 && owed != cdr.Total ? $"{text}, {owed} remains" : text);
+        Money owed = OwedFor(cdr, dispute, adjusted);
+        bool isLower = owed != cdr.Total && (owed.Amount > 0 || state != CdrState.Credited);
+        return (state, isLower ? $"{text}, {owed} remains" : text);
     }
 
     /// <summary>Returns what remains of a CDR after its credits. An open dispute lowers nothing.
     /// </summary>
-    internal static Money OwedFor(Cdr cdr, Dispute? dispute) => dispute?.Remaining
+    internal static Money OwedFor(Cdr cdr, Dispute? dispute, Dictionary<string, Money>? adjusted) =>
+        (adjusted?.TryGetValue($"{cdr.Session}", out Money left) == true ? left : dispute?.Remaining)
         ?? (cdr.State == CdrState.Credited ? Money.Zero(cdr.Total.Currency) : cdr.Total);
 
     /// <summary>Adds up a period's statement lines for CDRs, by seller and buyer.</summary>
@@ -199,7 +206,8 @@ internal static class CdrsCommand
             : "";
     }
 
-    private static void Show(List<Cdr> cdrs, Dictionary<ChargeId, Dispute> disputes)
+    private static void Show(
+        List<Cdr> cdrs, Dictionary<ChargeId, Dispute> disputes, Dictionary<string, Money> adjusted)
     {
         string[][] rows =
         [
@@ -212,7 +220,7 @@ internal static class CdrsCommand
                 $"{each.Home}",
                 string.Create(CultureInfo.InvariantCulture, $"{each.EnergyWh / 1_000m:0.0##}"),
                 $"{each.Total}",
-                StateOf(each, disputes.GetValueOrDefault(each.Session)).Text,
+                StateOf(each, disputes.GetValueOrDefault(each.Session), adjusted).Text,
             ]),
         ];
         int[] widths = [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
@@ -225,10 +233,11 @@ internal static class CdrsCommand
 
     /// <summary>Counts the CDRs and adds up what remains of them after credits.</summary>
     internal static string Summary(
-        IReadOnlyCollection<Cdr> cdrs, IReadOnlyDictionary<ChargeId, Dispute> disputes)
+        IReadOnlyCollection<Cdr> cdrs, IReadOnlyDictionary<ChargeId, Dispute> disputes,
+        Dictionary<string, Money>? adjusted = null)
     {
         Money[] owed =
-            [.. cdrs.Select(each => OwedFor(each, disputes.GetValueOrDefault(each.Session)))];
+            [.. cdrs.Select(x => OwedFor(x, disputes.GetValueOrDefault(x.Session), adjusted))];
         int credited = cdrs.Zip(owed).Count(each => each.First.Total != each.Second);
         IEnumerable<string> sums = owed.GroupBy(each => each.Currency)
             .Select(each => $"{new Money(each.Sum(money => money.Amount), each.Key)}");

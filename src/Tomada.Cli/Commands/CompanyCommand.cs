@@ -32,6 +32,7 @@ internal static class CompanyCommand
             OpenCommand.Create(),
             .. Stations(),
             MoneyCommand.Create(),
+            JournalCommand.Create(),
             CdrsCommand.Create(),
             PeriodCommands.Close(),
             StatementCommand.Create(),

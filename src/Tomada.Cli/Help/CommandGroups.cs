@@ -36,7 +36,8 @@ internal static class CommandGroups
             ("Locations, tariffs and EVSEs",
                 "sample put-location put-tariff put-ocpi-tariff put-evse publish list show "
                 + "set-availability free-evse withdraw-evse retire"),
-            ("Settlement", "money cdrs statement reconcile invoices close-period set-credit-limit"),
+            ("Settlement",
+                "money journal cdrs statement reconcile invoices close-period set-credit-limit"),
             ("Payments",
                 "payments bank report-payment confirm-payment deny-payment vote-payment "
                 + "withdraw-payment-report vote-write-off"),

@@ -1,7 +1,7 @@
 using Tomada.DeviceApi;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 

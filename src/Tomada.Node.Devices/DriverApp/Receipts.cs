@@ -5,6 +5,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
 using Tomada.Primitives;
 

@@ -1,6 +1,7 @@
 using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;

@@ -2,6 +2,7 @@ using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using CpoFilter = Tomada.Node.Roaming.Cpo.SessionFilter;

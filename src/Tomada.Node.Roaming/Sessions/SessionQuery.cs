@@ -1,6 +1,7 @@
 using System.Globalization;
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Sessions;

@@ -79,13 +79,7 @@ internal static class SessionTotals
             ChargeRole.Visitor => isPenalty ? "out" : "in",
             _ => isPenalty ? "in" : "out",
         };
-        bool isListed = sum.Type switch
-        {
-            ChargeType.NoShow => true,
-            ChargeType.Penalty => query.IsFees,
-            ChargeType.Reserved or ChargeType.AdHoc => !query.IsFees,
-            _ => false,
-        };
+        bool isListed = sum.Type == ChargeType.NoShow || isPenalty == query.IsFees;
         return isListed && (query.Direction ?? direction) == direction
             && !(query.IsOwnDrivers && sum.Role == ChargeRole.Visitor);
     }

@@ -6,13 +6,15 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Roaming.Cpo;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Primitives;
+using EmspService = Tomada.Node.Roaming.Emsp.EmspService;
 
 namespace Tomada.Node.Control;
 
 /// <summary>The routes with which staff see and decide the sessions at their EVSEs.</summary>
-internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
+internal sealed class CpoSessionEndpoints(
+    CpoService cpo, NodeConfig config, Started<EmspService> emsp)
 {
     private const int PageDefault = 100;
     private const int PrefixMin = 4;
@@ -250,7 +252,8 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
         session.Stop,
         session.Review,
         session.Note,
-        SessionDescriber.FindRemaining(cpo.History, session),
+        new ChargeFinder(new(cpo.History, session.Report.Evse.Company) { Emsp = emsp.Current })
+            .FindRemaining(session),
         session.NeedsReview ? HoldOf(session) : null,
         cpo.Review.FindTariffCost(session),
         session.Report.Doubt?.Why ?? session.Report.TimeDoubt);

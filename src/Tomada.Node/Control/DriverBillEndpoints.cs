@@ -5,14 +5,14 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 
 namespace Tomada.Node.Control;
 
 /// <summary>The routes from which a company bills its drivers.</summary>
 internal sealed class DriverBillEndpoints(DriverBills bills, LedgerClient ledger)
 {
-    private static readonly ControlParameter s_month = new(
+    public static ControlParameter Month { get; } = new(
         "month", typeof(string), "A month such as `2026-12`. Default: the last that has ended.");
 
     private static readonly ControlParameter s_restored = new(
@@ -23,19 +23,19 @@ internal sealed class DriverBillEndpoints(DriverBills bills, LedgerClient ledger
     {
         routes.Get(
             new("/driver-bills", "getDriverBills", StaffRole.Look,
-                "Add up what was booked for this company's drivers in a month.", s_month),
+                "Add up what was booked for this company's drivers in a month.", Month),
             context => self().SumAsync(context));
         routes.Map(
             HttpMethods.Get,
             new("/driver-bills/file", "getDriverBillFile", StaffRole.Look,
                 "Download those charges and corrections as CSV. A past month never changes.",
-                s_month, s_restored, CsvDownload.Bom),
+                Month, s_restored, CsvDownload.Bom),
             new ControlBodies(null, typeof(string), MediaTypeNames.Text.Csv),
             context => self().SendFileAsync(context));
     }
 
     private BillMonth MonthOf(HttpContext context) =>
-        s_month.Parse(context, BillMonth.Parse, "a month such as 2026-12")
+        Month.Parse(context, BillMonth.Parse, "a month such as 2026-12")
         ?? bills.Current.Plus(-1);
 
     private Task<DriverBillsAnswer> SumAsync(HttpContext context) =>
@@ -56,7 +56,7 @@ internal sealed class DriverBillEndpoints(DriverBills bills, LedgerClient ledger
         bool isFinal = await bills.CloseAsync(month, context.RequestAborted);
         string name = $"{ledger.Self}-driver-bills-{month}{(isFinal ? "" : "-draft")}.csv";
         await CsvDownload.BeginAsync(context, name, BillCsv.Header);
-        foreach (BillLine[] lines in bills.List(month).Chunk(SessionHistoryLimits.RecordsPerPage))
+        foreach (JournalLine[] lines in bills.List(month).Chunk(JournalLimits.PageSize))
         {
             await context.Response.WriteAsync(
                 string.Concat(lines.Select(BillCsv.Format)), context.RequestAborted);

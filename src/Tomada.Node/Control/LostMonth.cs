@@ -4,7 +4,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;

@@ -1,13 +1,19 @@
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Statements;
+using Tomada.Node.Storage.History;
 
 namespace Tomada.Node.Control;
 
 /// <summary>The routes for the open settlement period, payments, disputes and CDRs.</summary>
-internal sealed class MoneyEndpoints(LedgerClient ledger, HistoryReader histories)
+internal sealed class MoneyEndpoints(
+    LedgerClient ledger, HistoryReader histories, Started<EmspService> emsp)
 {
     public static void Map(ControlRoutes routes, Func<MoneyEndpoints> self)
     {
@@ -26,7 +32,24 @@ internal sealed class MoneyEndpoints(LedgerClient ledger, HistoryReader historie
     private Task<CdrPageAnswer> ListCdrsAsync(HttpContext context)
     {
         long before = ControlParameter.Before.Number(context) ?? long.MaxValue;
-        return histories.ReadAsync(
-            history => MoneyOverview.Cdrs(history, ledger.Self, before), context.RequestAborted);
+        return histories.ReadAsync(history => ReadCdrs(history, before), context.RequestAborted);
+    }
+
+    private CdrPageAnswer ReadCdrs(HistoryView history, long before)
+    {
+        CdrPageAnswer page = MoneyOverview.Cdrs(history, ledger.Self, before);
+        ChargeFinder finder = new(new(history, ledger.Self) { Emsp = emsp.Current });
+        return page with
+        {
+            Adjusted =
+            [
+                .. from cdr in page.Items
+                   where cdr.Home == ledger.Self || cdr.Owner == ledger.Self
+                   let dispute = Array.Find(page.Disputes ?? [], x => x.Session == cdr.Session)
+                   let charge = finder.Adjust(CompanyCharge.Of(cdr, null, dispute, false))
+                   where charge.Adjusted > 0
+                   select new AdjustedCdrAnswer(charge.Id, charge.Owed!.Value),
+            ],
+        };
     }
 }

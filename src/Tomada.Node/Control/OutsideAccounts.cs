@@ -6,6 +6,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;

@@ -10,7 +10,7 @@ using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;

@@ -6,6 +6,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.DriverApp;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sessions;
 using Tomada.Node.Storage;

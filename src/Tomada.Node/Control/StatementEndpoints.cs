@@ -4,7 +4,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Statements;
 using Tomada.Primitives;
 

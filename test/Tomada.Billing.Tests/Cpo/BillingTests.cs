@@ -1,10 +1,11 @@
+using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Evses;
+using Tomada.Node.Hosting;
 using Tomada.Node.Roaming.Cpo;
-using Tomada.Node.Storage.History;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Primitives;
 
 namespace Tomada.Billing.Tests.Cpo;
@@ -261,7 +262,7 @@ public sealed class BillingTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task The_dashboard_counts_each_session_off_the_ledger_once()
+    public async Task The_dashboard_counts_each_session_once()
     {
         await _world.FinishAsync(_world.Charge(await _world.BeginAsync(), 10, 3_000));
         await _world.FinishAsync(_world.Charge(_world.Begin(null), 5, 1_000) with { Free = true });
@@ -269,16 +270,17 @@ public sealed class BillingTests : IAsyncDisposable
         Assert.False(_world.Cpo.Store.HasOwnSession());
         await _world.FinishAsync(
             _world.Charge(await _world.BeginAsync(CpoWorld.OwnCard), 10, 5_000));
-        int today = DayRows.DayOf(_world.Ledger.Now());
-        DaySum roaming = new(today, CpoWorld.Owner, DayMeasure.Revenue, "BRL", 600);
 
-        var day = Assert.Single(
-            Overview.Days(today, 1, [roaming], _world.Cpo.Store.SumRecorded(today, today)));
+        BusinessServices services = _world.Services;
+        (OverviewDayAnswer[] days, _) = await JournalDashboard.ReadAsync(
+            services.Keeper, services.Records.In(services.ReadHistory()), _world.Ledger.Now(), 2,
+            TestContext.Current.CancellationToken);
 
         Assert.True(_world.Cpo.Store.HasOwnSession());
         Assert.Equal(
-            (2, 6_000, new Money(1_600, Currency.Brl)),
-            (day.Sessions, day.EnergyWh, Assert.Single(day.Revenue)));
+            (4, 9_000, 600),
+            (days.Sum(each => each.Sessions), days.Sum(each => each.EnergyWh),
+                days.SelectMany(each => each.RoamingRevenue).Sum(each => each.Amount)));
     }
 
     [Theory]

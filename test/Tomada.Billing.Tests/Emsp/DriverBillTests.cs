@@ -3,6 +3,7 @@ using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
@@ -51,7 +52,10 @@ public sealed class DriverBillTests : IAsyncDisposable
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    private DriverBills Bills => new(_world.Ledger.Desk, _world.Service.Bills, () => Sources);
+    private Bookkeeper Keeper =>
+        new(_world.Ledger.Desk, _world.Service.Bills, () => Sources, () => []);
+
+    private DriverBills Bills => new(_world.Ledger.Desk, Keeper, null);
 
     private SessionSources Sources => new(new(_world.Ledger.State, _index), Home)
     {
@@ -89,16 +93,16 @@ public sealed class DriverBillTests : IAsyncDisposable
 
         Pass(2 * s_day);
         await FollowAsync();
-        BillLine[] lines =
+        JournalLine[] lines =
             [.. Enumerable.Range(0, 12).Select(s_november.Plus).SelectMany(Bills.List)];
         Assert.Contains(lines, each => each.Corrects is not null);
         Assert.Distinct(lines.Select(each => each.Id));
         Assert.All(lines, each => Assert.Equal(each.Net.Amount, 4 * each.Tax.Amount));
         foreach (Sold sold in _sold)
         {
-            BillLine[] own = Array.FindAll(lines, each => each.Sale.Charge.Leg == sold.Id.Leg);
+            JournalLine[] own = Array.FindAll(lines, each => each.Item.Charge.Leg == sold.Id.Leg);
             Assert.Equal(sold.Owed * sold.Percent / 100, own.Sum(x => (x.Net + x.Tax).Amount));
-            Assert.All(own, each => Assert.Equal(sold.Driver, each.Sale.Driver));
+            Assert.All(own, each => Assert.Equal(sold.Driver, each.Item.Driver));
             Assert.All(own.Skip(1), each => Assert.Equal(own[0].Id, each.Corrects));
         }
 
@@ -174,12 +178,12 @@ public sealed class DriverBillTests : IAsyncDisposable
         await _world.RestartAsync(meanwhile: () =>
         {
             using var db = SqliteFiles.Connect(_world.DriversFile, SqliteOpenMode.ReadWrite);
-            db.RunScript("DELETE FROM bill_lines; DELETE FROM bill_marks;");
+            db.RunScript("DELETE FROM journal; DELETE FROM bill_marks;");
             db.Execute("INSERT INTO bill_marks SELECT NULL, leg, NULL, ?1, 0 FROM sessions", tries);
         });
 
         await PassOnAsync(sold, to: 500);
-        await Bills.CatchUpAsync(Stop);
+        await Keeper.CatchUpAsync(Stop);
         await PassOnAsync(sold, to: 500);
 
         Assert.EndsWith(",-15.00,BRL\r\n", await ExportAsync(Bills.Current));
@@ -205,8 +209,7 @@ public sealed class DriverBillTests : IAsyncDisposable
         await ExportAsync(s_november);
         Assert.False(restored.MayRepeat(s_november));
 
-        DriverBills EmptyAt(long ms) =>
-            new(_world.Ledger.Desk, _world.Service.Bills, () => Sources with { LostBeforeMs = ms });
+        DriverBills EmptyAt(long ms) => new(_world.Ledger.Desk, Keeper, ms);
     }
 
     [Fact]
@@ -257,7 +260,7 @@ public sealed class DriverBillTests : IAsyncDisposable
         Assert.Equal(
             named.Replace(",ana,Lima,", ",,,", StringComparison.Ordinal),
             await ExportAsync(s_november));
-        Assert.Null(Assert.Single(Bills.List(s_november)).Sale.Driver);
+        Assert.Null(Assert.Single(Bills.List(s_november)).Item.Driver);
     }
 
     [Fact]
@@ -265,13 +268,13 @@ public sealed class DriverBillTests : IAsyncDisposable
     {
         await ChargeAsync("ana", 8);
         await FollowAsync();
-        BillLine line = Assert.Single(Bills.List(s_november));
-        BillLine unknown = line with { Sale = line.Sale with { Driver = null, Card = null } };
+        JournalLine line = Assert.Single(Bills.List(s_november));
+        JournalLine unknown = line with { Item = line.Item with { Driver = null, Card = null } };
 
         Assert.Equal(
             [(null, -1_600), ("ana", 1_600)],
-            BillLine.After(unknown, line.Sale, _world.Now)
-                .Select(each => (each.Sale.Driver, each.Net.Amount)));
+            JournalLine.After(unknown, line.Item, _world.Now)
+                .Select(each => (each.Item.Driver, each.Net.Amount)));
     }
 
     [Fact]
@@ -449,7 +452,7 @@ public sealed class DriverBillTests : IAsyncDisposable
         await _world.Service.NoteFeesAsync(
             _world.Ledger.State.Of(Tables.BrokenLegs).Values.Where(x => changed.Contains(x.Leg)),
             Stop);
-        await Bills.CatchUpAsync(Stop);
+        await Keeper.CatchUpAsync(Stop);
     }
 
     private async Task<string> ExportAsync(BillMonth month)

@@ -6,6 +6,7 @@ using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Keys;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
@@ -103,7 +104,7 @@ public sealed class RetailTests : IAsyncDisposable
         using HistoryIndex index = HistoryIndex.Open(_folder.FullName);
         SessionRowAnswer row =
             Assert.Single(List(new(_world.Ledger.State, index), new(Driver: "ana")));
-        Assert.Equal((Brl(750), Brl(750)), (CostOf(first), RetailRows.DriverTotal(row, Home)));
+        Assert.Equal((Brl(750), Brl(750)), (CostOf(first), SessionDescriber.RetailTotalOf(row, Home)));
         Assert.True(List(new(withoutReport, index), new(Driver: "ana")).Single().PlanMissing);
     }
 
@@ -227,7 +228,7 @@ public sealed class RetailTests : IAsyncDisposable
         SessionRowAnswer row = Assert.Single(List(new(withoutReport, index), new(Driver: "ana")));
 
         Assert.Equal(("CREDITED", expected is null), (row.State, row.PlanMissing));
-        Assert.Equal(expected, RetailRows.DriverTotal(row, Home)?.Amount);
+        Assert.Equal(expected, SessionDescriber.RetailTotalOf(row, Home)?.Amount);
     }
 
     [Theory]
@@ -269,30 +270,27 @@ public sealed class RetailTests : IAsyncDisposable
         PinnedRule twice = new(
             EmspWorld.Evse, Currency.Brl, new(Currency.Brl, null, 20_000, null, 20_000));
         _world.Legs[leg] = new("ana", [], false) { Plan = new("Basic", default, [twice]) };
-        SessionRowAnswer penalty = new(
-            $"{leg}", "PENALTY", "ACCEPTED", Home.Value, Owner.Value, $"{EmspWorld.Evse}",
-            _world.Now, _world.Now, 0, Brl(500));
-        RetailRows rows = new(new(null!, Home) { Emsp = _world.Service });
+        CompanyCharge penalty = Charge(leg, ChargeType.Penalty);
+        ChargePricer pricer = new(new(null!, Home) { Emsp = _world.Service });
 
-        Assert.Equal(penalty, rows.Add(penalty));
-        Assert.Null(RetailRows.DriverTotal(penalty, Home));
+        AmountDue due = ChargeAmounts.Of(pricer.Price(penalty), Home).Sale!;
+
+        Assert.Equal((JournalAccount.Members, Owner, Brl(500)), (due.Account, due.Party, due.Total));
     }
 
     [Theory]
-    [InlineData("AD_HOC", null, false)]
-    [InlineData("AD_HOC", -1, false)]
-    [InlineData("AD_HOC", 1, true)]
-    [InlineData("RESERVED", -1, true)]
-    [InlineData("NO_SHOW", -1, true)]
-    [InlineData("RESERVED", -24 * 400, false)]
+    [InlineData(ChargeType.AdHoc, null, false)]
+    [InlineData(ChargeType.AdHoc, -1, false)]
+    [InlineData(ChargeType.AdHoc, 1, true)]
+    [InlineData(ChargeType.Reserved, -1, true)]
+    [InlineData(ChargeType.NoShow, -1, true)]
+    [InlineData(ChargeType.Reserved, -24 * 400, false)]
     public void A_restore_that_lost_a_session_and_all_plans_does_not_bill_the_list_price(
-        string kind, int? restoredAfterHours, bool isMissing)
+        ChargeType type, int? restoredAfterHours, bool isMissing)
     {
         using HistoryIndex index = HistoryIndex.Open(_folder.FullName);
         LedgerState state = _world.Ledger.State;
-        SessionRowAnswer row = new(
-            $"{new LegId(new TripId(Digest.Zero), 1)}", kind, "ACCEPTED", Home.Value, Owner.Value,
-            $"{EmspWorld.Evse}", _world.Now, _world.Now, 0, Brl(500));
+        CompanyCharge charge = Charge(new(new TripId(Digest.Zero), 1), type);
         SessionSources sources = new(new(state, index), Home)
         {
             Emsp = _world.Service,
@@ -300,7 +298,9 @@ public sealed class RetailTests : IAsyncDisposable
                 state.Clock.ToWall(_world.Now).UnixMs + (restoredAfterHours * 3_600_000L),
         };
 
-        Assert.Equal(row with { PlanMissing = isMissing }, new RetailRows(sources).Add(row));
+        SessionRowAnswer row = new SessionDescriber(sources).Describe(charge);
+
+        Assert.Equal((isMissing, isMissing ? null : Brl(500)), (row.PlanMissing, row.Billed));
     }
 
     [Fact]
@@ -331,6 +331,11 @@ public sealed class RetailTests : IAsyncDisposable
         await SellAsync(3_000_000, holder: PlanRows.Driver + "bia");
         Assert.Null(plans.Of("ana"));
     }
+
+    private CompanyCharge Charge(LegId leg, ChargeType type) => new(
+        $"{leg}", type, ChargeState.Accepted, Home, EmspWorld.Evse, _world.Now, _world.Now, 0,
+        Brl(500))
+    { Leg = leg };
 
     private Reply Ask() => Handler.Answer(s_id, "ana", new(EmspWorld.Evse, 1, 20_000));
 

@@ -7,7 +7,7 @@ using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 
 namespace Tomada.Billing.Tests.World;
 
@@ -39,9 +39,6 @@ internal sealed class OutsidePayers : IDisposable
     /// <summary>Adds the hub, enables the drivers' eMSPs, and stores their tokens.</summary>
     public async Task ConnectAsync(IEnumerable<int> drivers)
     {
-        // The simulation has no history index with which to compare closed periods.
-        await _node.Emsp.Bills.WriteAsync(
-            rows => rows.AddCompared(int.MaxValue), CancellationToken.None);
         await _context.Partners.AddAsync(
             new OcpiConnection(Hub, OcpiParty.Of(_node.Ledger.Self), [OcpiParty.Parse("FR-HUB")])
             {
@@ -54,6 +51,25 @@ internal sealed class OutsidePayers : IDisposable
             await _node.Emsp.Outside.AddAsync(Hub, [PartyOf(driver).Company], isOn: true);
             await PutTokenAsync(driver, isValid: true);
         }
+    }
+
+    /// <summary>Adds a payment provider, with the token of one guest.</summary>
+    public async Task ConnectGuestAsync(int guest)
+    {
+        OcpiParty party = OcpiParty.Parse("BR-PAY");
+        await _context.Partners.AddAsync(
+            new OcpiConnection("pay", OcpiParty.Of(_node.Ledger.Self), [party])
+            {
+                GuestsOf = _node.Ledger.Self,
+                OnlyRole = OcpiRole.Emsp,
+            });
+        await _module.Tokens.StoreAsync(
+        [
+            new(
+                "pay", $"{party}", CardType.Rfid, SimulatedNetwork.CardOf(guest), $"C{guest}",
+                TokenWhitelist.Always, true, _context.Clock.GetUtcNow().ToUnixTimeMilliseconds(),
+                "Issuer", Rest: null),
+        ]);
     }
 
     public async Task PutTokenAsync(int driver, bool isValid)
@@ -82,7 +98,8 @@ internal sealed class OutsidePayers : IDisposable
                 continue;
             }
 
-            int credited = sales.RemoveAll(x => x.Leg == line.Sale.Leg && x.BillsSameAs(line.Sale));
+            int credited = sales.RemoveAll(x => (x.Leg, x.Party) == (line.Sale.Leg, line.Sale.Party)
+                && x.Parts.SequenceEqual(line.Sale.Parts));
             Assert.True(credited == 1, $"A credit does not match one sale.\n{line}");
         }
 

@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Primitives;
 
 namespace Tomada.Faults.Workloads;

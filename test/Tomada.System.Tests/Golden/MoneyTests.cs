@@ -70,6 +70,7 @@ public class MoneyTests
             ],
             await ReadPaymentsAsync(stored));
         Assert.Equal(s_bills, await ReadBillsAsync(stored));
+        await AssertJournalHasStoredMonthsAsync(stored);
         await AssertTransactionsAreBilledAsync(stored, partner);
         await AssertPartnerMonthsContinueAsync(stored);
     }
@@ -118,6 +119,25 @@ public class MoneyTests
 
         Assert.True((bool)(await ControlAsync(stored.Cpo, "restore"))["isComplete"]!);
         await StoredResponses.AssertRestoredAsync(stored);
+    }
+
+    private static async Task AssertJournalHasStoredMonthsAsync(StoredCompanies stored)
+    {
+        Assert.Equal(s_bills, await SumAsync(stored.Emsp, "drivers"));
+        Assert.Equal([2_332 + 6_897, 4_466 + 3_201], (await SumAsync(stored.Cpo, "partners"))[..2]);
+        Assert.Equal(await SumAsync(stored.Emsp, "purchases"), await SumAsync(stored.Cpo, "members"));
+        Assert.All(await SumAsync(stored.Cpo, "members"), cents => Assert.True(cents > 0));
+
+        // The stored credit outside the ledger refunds half of a session.
+        JsonNode adjusted = Assert.Single((await ControlAsync(stored.Cpo, "cdrs")).Items("adjusted"));
+        JsonNode detail = await ControlAsync(stored.Cpo, $"session-history/detail?id={adjusted["id"]}");
+        Assert.Equal($"{detail["session"]!["billed"]}", $"{adjusted["remaining"]}");
+        Assert.Equal(0, CountRows(Path.Combine(stored.Emsp.Data, "drivers.db"), "bill_lines"));
+
+        Task<int[]> SumAsync(Company company, string account) =>
+            Task.WhenAll(stored.Facts["months"]!.AsArray().Select(async month =>
+                (await ControlAsync(company, $"journal?month={month}")).Items(account)
+                    .Sum(each => (int)each["amount"]!)));
     }
 
     private static async Task AssertTransactionsAreBilledAsync(

@@ -2,6 +2,7 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 

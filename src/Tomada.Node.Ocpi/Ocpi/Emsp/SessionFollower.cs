@@ -8,6 +8,7 @@ using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;

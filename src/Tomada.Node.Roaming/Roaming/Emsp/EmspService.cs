@@ -7,6 +7,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Emsp;

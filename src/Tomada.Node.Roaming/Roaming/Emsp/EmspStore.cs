@@ -1,3 +1,4 @@
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;

@@ -1,6 +1,7 @@
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Emsp;

@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;

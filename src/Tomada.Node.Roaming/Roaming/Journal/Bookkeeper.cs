@@ -5,7 +5,6 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 

@@ -17,6 +17,17 @@ internal sealed class ChargeFinder(SessionSources sources)
     public static Dispute? DisputeOf(RetiredTrip trip, ChargeId id) =>
         (trip.Disputes ?? []).FirstOrDefault(each => each.Session == id);
 
+    public Dispute? FindDispute(ChargeId id) => History.Trip(id.Leg.Trip) is { } trip
+        ? DisputeOf(trip, id)
+        : id.Session is { } session ? History.Report(session)?.Dispute : null;
+
+    /// <summary>Returns what remains of a billed session after credits; null without one.
+    /// </summary>
+    public Money? FindRemaining(CpoSession session) =>
+        session is { State: CpoState.Billed, Cdr: { } id } && Find(id) is { Original: not null } cdr
+            ? cdr.Remaining
+            : null;
+
     /// <summary>Finds a CDR or a fee on the ledger.</summary>
     public CompanyCharge? Find(ChargeId id) =>
         Find(id.Leg).Find(each => each.Id == id.ToString());
@@ -110,6 +121,10 @@ internal sealed class ChargeFinder(SessionSources sources)
         Leg = running.Id.Leg,
     };
 
+    /// <summary>Applies the credits that the company gave or got outside the ledger.</summary>
+    public CompanyCharge Adjust(CompanyCharge charge) => charge.Adjust(sources.Emsp?.Bills
+        .Read(rows => rows.SumCredits(charge.Id, charge.Remaining!.Value.Currency)).Amount ?? 0);
+
     private static CompanyCharge AddPartner(CompanyCharge charge, DriverSession? session) =>
         charge with
         {
@@ -128,7 +143,4 @@ internal sealed class ChargeFinder(SessionSources sources)
         return Adjust(
             CompanyCharge.Of(fee, leg, History.OcpiTariff(leg.Tariff), DisputeOf(trip, fee.Leg)));
     }
-
-    private CompanyCharge Adjust(CompanyCharge charge) => charge.Adjust(sources.Emsp?.Bills
-        .Read(rows => rows.SumCredits(charge.Id, charge.Remaining!.Value.Currency)).Amount ?? 0);
 }

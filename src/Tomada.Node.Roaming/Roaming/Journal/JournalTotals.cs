@@ -1,6 +1,6 @@
 using Tomada.Charging;
 using Tomada.Ledger;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Journal;

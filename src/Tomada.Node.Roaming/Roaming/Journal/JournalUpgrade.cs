@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Charging;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;

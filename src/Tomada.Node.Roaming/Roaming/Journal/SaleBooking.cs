@@ -3,7 +3,7 @@ using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Journal;

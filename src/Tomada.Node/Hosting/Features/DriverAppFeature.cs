@@ -14,7 +14,7 @@ using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
@@ -39,6 +39,8 @@ internal sealed class DriverAppFeature(
         .AddSingleton(AppSettings.Extension)
         .AddStarted(StartBills)
         .AddBusiness(all => all.Keeper)
+        .AddBusiness(all => all.Records)
+        .AddRoutes<JournalEndpoints>(JournalEndpoints.Map)
         .AddRoutes<DriverBillEndpoints>(DriverBillEndpoints.Map)
         .AddRoutes<RetailPlanEndpoints>(RetailPlanEndpoints.Map)
         .AddRoutes<DriverAppService>(DriverAppEndpoints.Map)

@@ -4,8 +4,8 @@ using Tomada.Api.Control;
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
-using Tomada.Node.Evses;
 using Tomada.Node.PublicApi.Settlements;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
 using Tomada.Node.Statements;
 using Tomada.Node.Storage.History;
@@ -82,28 +82,27 @@ public sealed class ReconciliationTests(Database database) : IDisposable
         return changes;
     }
 
-    /// <summary>The explorer's statistics are the daily sums, and the dashboard adds to them.
-    /// </summary>
+    /// <summary>The explorer's statistics are the daily sums.</summary>
     private static void AssertDays(
         HistoryView history, List<Change> ledger, IReadOnlyList<AppliedBlock> blocks)
     {
         List<DaySum> sums = history.Read(db => DayRows.ReadSums(db, 0, int.MaxValue));
-        var days = (
-            from sum in sums
-            where sum.Company is not null
-            group sum by (sum.Company, sum.Day) into own
-            select (own.Key, Overview.Days(own.Key.Day, 1, own, [])[0])).ToList();
         Assert.Equal(
             Sums(ledger.Select(x => ($"{(x.Claim.Creditor, x.Day)}", x.Claim.Amount))),
-            Sums(days.SelectMany(x => x.Item2.Revenue.Select(sum => ($"{x.Key}", sum)))));
+            Amounts(DayMeasure.Revenue));
         Assert.Equal(
             Sums(ledger.Where(x => x.IsRoaming)
                 .Select(x => ($"{(x.Claim.Creditor, x.Day)}", x.Claim.Amount))),
-            Sums(days.SelectMany(x => x.Item2.RoamingRevenue.Select(sum => ($"{x.Key}", sum)))));
+            Amounts(DayMeasure.RoamingRevenue));
         Assert.Equal(
             blocks.SelectMany(Chain.HandlerLedger.EffectsOf).OfType<LegBroken>()
                 .Count(each => each.Broken.Reason != BreakReason.NotUsed),
             sums.Where(each => each.Measure == DayMeasure.LegsBroken).Sum(each => each.Value));
+
+        List<string> Amounts(DayMeasure measure) => Sums(
+            from sum in sums
+            where sum.Measure == measure && sum.Company is not null
+            select ($"{(sum.Company, sum.Day)}", new Money(sum.Value, Currency.Parse(sum.Unit))));
     }
 
     /// <summary>The staff's session list and its CSV file have what remains of each charge.
@@ -122,7 +121,7 @@ public sealed class ReconciliationTests(Database database) : IDisposable
     {
         SessionDescriber describer = new(new SessionSources(history, LedgerWorld.A));
         return ChargePage.Read(history, long.MaxValue, int.MaxValue).Sources.SelectMany(
-            each => each.Report is { } report ? [describer.Describe(report.Cdr, report.Dispute)]
+            each => each.Report is { } report ? [describer.Describe(report)]
                 : each.Trip is { } trip ? describer.Describe(trip) : []);
     }
 

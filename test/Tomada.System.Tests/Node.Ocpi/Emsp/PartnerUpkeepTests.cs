@@ -6,7 +6,7 @@ using Tomada.Node.Control.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Tests.Core;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;

@@ -11,7 +11,6 @@ using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Tests.Core;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Sessions;
 using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;

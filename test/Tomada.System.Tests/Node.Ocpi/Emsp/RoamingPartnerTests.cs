@@ -1,5 +1,5 @@
 using Tomada.Api.Control;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 

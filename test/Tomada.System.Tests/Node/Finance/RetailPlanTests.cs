@@ -12,7 +12,7 @@ using Tomada.Node.Handlers;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -312,7 +312,7 @@ public sealed class RetailPlanTests : IAsyncDisposable
     private async Task CreditFeeAsync()
     {
         DriverBills bills = _emsp.Services.GetRequiredService<DriverBills>();
-        await bills.CatchUpAsync(Stop);
+        await _emsp.Services.GetRequiredService<Bookkeeper>().CatchUpAsync(Stop);
         LegId fee = _cpo.Ledger.State.Of(Tables.BrokenLegs).Keys.Single();
         await SubmitAsync(_network, _cpo, new CreditCdr(fee, new Money(780, Currency.Brl)));
         await _network.SettleAsync();

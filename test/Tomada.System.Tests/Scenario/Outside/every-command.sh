@@ -139,6 +139,7 @@ charge() {
   trip=$(found '"trip":"\K[0-9a-f]{64}')
   ok 'kWh' tomada car tap br-aaa/posto-1-1 04A2B3C4D5E680 --cables cables "${a[@]}"
   soon '2 CDRs' tomada company cdrs "${a[@]}"
+  soon 'Sales to members' tomada company journal "${a[@]}" --csv journal.csv
   vote --clock-factor 1
   rejected 'code' tomada car plug br-aaa/posto-1-1 0123456789ABCDEFGHJK --cables cables "${a[@]}"
   ok 'http' tomada car link car/car-1 "${b[@]}"

@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
@@ -54,9 +56,9 @@ public sealed class SessionHistoryTests : IDisposable
             .First(each => each.State == DisputeState.Credited);
         SessionDescriber describer = new(new SessionSources(Index(s_chain), cdr.Home));
 
-        SessionRowAnswer whole = describer.Describe(cdr, null);
-        SessionRowAnswer half =
-            describer.Describe(cdr, credit with { Total = cdr.Total, Admitted = Brl(5_000) });
+        SessionRowAnswer whole = describer.Describe(CompanyCharge.Of(cdr, null, null, false));
+        SessionRowAnswer half = describer.Describe(CompanyCharge.Of(
+            cdr, null, credit with { Total = cdr.Total, Admitted = Brl(5_000) }, false));
 
         Assert.Equal((Brl(11_900), Brl(1_900)), (whole.Amount, whole.ReverseChargedTax));
         Assert.Equal((Brl(5_950), Brl(950)), (half.Amount, half.ReverseChargedTax));

@@ -2,9 +2,10 @@ using CsCheck;
 using Microsoft.Data.Sqlite;
 using Tomada.Charging;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Sessions;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
+using Tomada.Testing;
 
 namespace Tomada.Node.Ocpi.Tests.Emsp;
 
@@ -13,6 +14,8 @@ public sealed class OutsideLineTests
 {
     private static readonly CompanyId[] s_parties =
         [CompanyId.Parse("fr-abc"), CompanyId.Parse("de-xyz")];
+
+    private static readonly JournalDays s_days = new(LedgerWorld.Empty().State);
 
     [Fact]
     public void The_lines_add_up_to_the_last_sale_and_those_of_a_closed_period_never_change() =>
@@ -25,7 +28,7 @@ public sealed class OutsideLineTests
     {
         using SqliteConnection db = new("Data Source=:memory:");
         db.Open();
-        db.RunScript(OutsideLineRows.Schema + OutsideLineRows.PaidByHand);
+        db.RunScript(OutsideLineRows.Schema + OutsideLineRows.PaidByHand + JournalRows.Schema);
         OutsideLineRows rows = new(db);
         Dictionary<(LegId, CompanyId), long> owed = [];
         int closed = 0;
@@ -41,14 +44,14 @@ public sealed class OutsideLineTests
             }
 
             LegId leg = new(new TripId(Digest.Of([1])), number);
-            OutsideSale? sale = kwh < 0 ? null : Sell(leg, s_parties[party], kwh);
-            rows.Book(leg, sale, Month(closed + ahead));
+            JournalItem? sale = kwh < 0 ? null : Sell(leg, s_parties[party], kwh);
+            rows.Book(leg, sale, TimeIn(closed + ahead), s_days);
             owed[(leg, s_parties[party])] = 220 * Math.Max(0, kwh);
             owed[(leg, s_parties[1 - party])] = 0;
             Assert.Equal(frozen, Describe(rows, closed));
 
             string booked = Describe(rows, closed + 2);
-            rows.Book(leg, sale, Month(closed + 2));
+            rows.Book(leg, sale, TimeIn(closed + 2), s_days);
             Assert.Equal(booked, Describe(rows, closed + 2));
 
             List<OutsideLine> lines = Read(rows, closed + 2);
@@ -72,12 +75,19 @@ public sealed class OutsideLineTests
         Assert.DoesNotContain(lines, x => x.Corrects > closed || x.Corrects >= x.Period);
     }
 
-    private static OutsideSale Sell(LegId leg, CompanyId party, int kwh)
+    private static JournalItem Sell(LegId leg, CompanyId party, int kwh)
     {
         Money net = new(200 * kwh, Currency.Brl);
         TaxPart part = new(100_000, 1_000 * kwh, net, net, new Money(20 * kwh, Currency.Brl));
-        return new(leg, party, EmspNode.Evse, new Timestamp(500), [part], IsReverseCharged: false);
+        return JournalItem.Of($"{leg}", ChargeType.AdHoc, new(500), party, [part]) with
+        {
+            Evse = EmspNode.Evse,
+            EndedAt = new Timestamp(500),
+        };
     }
+
+    private static Timestamp TimeIn(int month) =>
+        s_days.StartOf(BillMonth.Parse("2026-10").Plus(month).First.AddDays(14));
 
     private static int Month(int index) => BillMonth.Parse("2026-10").Plus(index).Number;
 

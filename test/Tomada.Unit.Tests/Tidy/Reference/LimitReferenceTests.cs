@@ -50,6 +50,7 @@ public partial class LimitReferenceTests
         ("Imports in the staff app", "Node.Ocpi", "UploadLimits"),
         ("Roaming partners", "Node.Roaming", "OutsideLimits"),
         ("Session list", "Node.Roaming", "SessionHistoryLimits"),
+        ("Journal", "Node.Roaming", "JournalLimits"),
         ("Statements and reconciliation", "Settlement", "StatementLimits"),
         ("Statements in disputes", "Node.Roaming", "DisputeLimits"),
         ("Invoices", "Settlement", "InvoiceLimits"),

@@ -2,12 +2,12 @@
   // What the company's drivers owe for a month, and the file for its billing system.
   import Download from '@lucide/svelte/icons/download';
   import { resource } from '../../../shared/resource.svelte';
-  import { address, setQuery } from '../../../shared/router';
+  import { address } from '../../../shared/router';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import { urlOf } from '../routes';
-  import { monthName, recentMonths } from '../sessions/history';
-  import { cash, control, language, ledgerMs } from '../world';
+  import { cash, control } from '../world';
   import { t } from './bills.texts';
+  import MonthSelect from './MonthSelect.svelte';
 
   const chosen = $derived($address.query.get('month') ?? undefined);
   const bills = resource((signal) => control.get('/driver-bills', signal, { month: chosen }));
@@ -17,14 +17,7 @@
   {#snippet children({ month, timeZone, ended, totals, unpriced, mayRepeat })}
     <div class="card stack">
       <div class="fields spread">
-        <label class="field">
-          <span>{$t('month', { zone: timeZone })}</span>
-          <select value={month} onchange={(event) => setQuery({ month: event.currentTarget.value })}>
-            {#each new Set([...recentMonths($ledgerMs), month]) as each (each)}
-              <option value={each}>{monthName(each, $language)}</option>
-            {/each}
-          </select>
-        </label>
+        <MonthSelect {month} {timeZone} />
         <a class="button" href={urlOf('/driver-bills/file', { month, restored: mayRepeat, bom: true })} download>
           <Download aria-hidden="true" />{$t('export')}
         </a>

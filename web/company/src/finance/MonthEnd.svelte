@@ -13,6 +13,7 @@
   import DriverBills from './DriverBills.svelte';
   import { t } from './finance.texts';
   import Invoices from './Invoices.svelte';
+  import Journal from './Journal.svelte';
   import Payments from './Payments.svelte';
   import Periods from './Periods.svelte';
   import { doneSteps } from './steps';
@@ -20,7 +21,7 @@
 
   const { accounts, self, months }: { accounts: Accounts; self: string; months: number[] } = $props();
 
-  const steps = ['balances', 'invoices', 'pay', 'bank', 'payments', 'periods', 'drivers'] as const;
+  const steps = ['balances', 'invoices', 'pay', 'bank', 'payments', 'periods', 'drivers', 'journal'] as const;
   const current = $derived(steps.find((each) => each === $address.parts[1]) ?? 'balances');
   const period = $derived(Number($address.parts[2]));
   const isAllowed = $derived($may('money'));
@@ -88,6 +89,7 @@
           {#if step === 'balances'}<Balances {accounts} {rebates} {self} />
           {:else if step === 'invoices'}<Invoices {accounts} {months} {unissued} changed={invoices.refresh} />
           {:else if step === 'drivers'}<DriverBills />
+          {:else if step === 'journal'}<Journal />
           {:else if step === 'pay' || step === 'bank'}<Bank {step} />
           {:else if step === 'payments'}
             <Payments {accounts} {self} hasRebates={rebates.length > 0} />

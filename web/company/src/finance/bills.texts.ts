@@ -15,6 +15,16 @@ export const t = texts({
     'This node was restored, so the file can repeat lines that you have billed. Compare their IDs.',
     'Este nó foi restaurado, e o arquivo pode repetir lançamentos já cobrados. Compare os identificadores.',
   ],
+  'journal.export': ['Export the journal', 'Exportar o livro diário'],
+  'journal.drivers': ['Sales to your drivers', 'Vendas aos seus motoristas'],
+  'journal.partners': ['Sales to roaming partners', 'Vendas a parceiros de roaming'],
+  'journal.members': ['Sales to members', 'Vendas a membros'],
+  'journal.purchases': ['Purchases from members', 'Compras de membros'],
+  'journal.payments': ['Payments received, less sent', 'Pagamentos recebidos, menos os enviados'],
+  'journal.incomplete': [
+    'This node lacks or is still reading a part of the history, so old charges may be missing.',
+    'Este nó não tem ou ainda está lendo parte do histórico, e podem faltar cobranças antigas.',
+  ],
   unpriced: [
     'The file lacks {n|# session|# sessions} without a final price.',
     'O arquivo não inclui {n|# sessão|# sessões} sem preço final.',

@@ -201,7 +201,9 @@
             <small>
               {isEstimate(row) ? $t('estimate') : $nameOf(`direction.${directionOf(row, self)}`)}
             </small>
-            {#if row.retail}<small>{$t('retail.short', { amount: $cash(row.retail.total) })}</small>{/if}
+            {#if row.partner && row.billed}
+              <small>{$t('partner.short', { amount: $cash(row.billed) })}</small>
+            {:else if row.retail}<small>{$t('retail.short', { amount: $cash(row.retail.total) })}</small>{/if}
           {:else}
             {#if row.planMissing}<Badge text={$t('planMissing')} tone="bad" />{/if}
             <Badge text={$nameOf(`state.${row.state}`)} tone={toneOf(row.state)} />

@@ -52,13 +52,15 @@
     {@const minutes = Math.round((Date.parse(session.at) - Date.parse(session.startedAt)) / 60_000)}
     <div class="grid" style:--column="9.5rem">
       <Stat
-        label={$t(isEstimate(session) ? 'estimate' : session.retail ? 'listPrice' : 'amount')}
+        label={$t(isEstimate(session) ? 'estimate' : (session.retail ?? session.partner) ? 'listPrice' : 'amount')}
         value={session.amount ? $cash(session.amount) : '—'}
         detail={session.originalAmount
           ? $t('reducedFrom', { amount: $cash(session.originalAmount) })
           : undefined}
       />
-      {#if session.retail}
+      {#if session.partner && session.billed}
+        <Stat label={$t('partner.price')} value={$cash(session.billed)} detail={session.partner} />
+      {:else if session.retail}
         {@const { plan, net, tax, total, margin } = session.retail}
         <Stat
           label={$t('retail')}

@@ -23,7 +23,7 @@ export const sessionLink = (id: string): string => link(['sessions', ...id.split
 
 export function directionOf(row: Row, self: string): Direction {
   if (row.emsp === row.cpo) {
-    return 'own';
+    return row.partner ? 'in' : 'own';
   }
   const debtor = row.kind === 'PENALTY' ? row.cpo : row.emsp;
   return debtor === self ? 'out' : 'in';

@@ -83,6 +83,8 @@ export const t = texts({
   listPrice: ['List price', 'Preço de tabela'],
   retail: ['Driver’s price', 'Preço para o motorista'],
   'retail.short': ['Driver pays {amount}', 'Motorista paga {amount}'],
+  'partner.price': ['Partner’s price', 'Preço para o parceiro'],
+  'partner.short': ['Partner pays {amount}', 'Parceiro paga {amount}'],
   'retail.parts': ['{plan}: {net} + {tax} tax', '{plan}: {net} + {tax} de impostos'],
   margin: ['Margin', 'Margem'],
   'margin.how': ['Without tax and rebates', 'Sem impostos nem devoluções'],

@@ -1,0 +1,80 @@
+using System.CommandLine;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Primitives;
+
+namespace Tomada.Cli.Clearing;
+
+/// <summary><c>tomada company journal</c>: a month's money, and the file for the bookkeeper.
+/// </summary>
+internal static class JournalCommand
+{
+    private const string Help =
+        """
+        Show a month's sales, purchases and payments, or export them for your bookkeeper.
+
+        The file has every line with its invoice number and its tax by rate. Once you have exported
+        a month that has ended, it gets no more lines.
+
+        Example: tomada company journal --data aratu --month 2026-12 --csv journal.csv
+        """;
+
+    private static readonly Option<DirectoryInfo> s_data = Options.Data();
+
+    private static readonly Option<string?> s_month = new("--month")
+    {
+        HelpName = "month",
+        Description = "A month such as 2026-12. Default: the last one that has ended.",
+    };
+
+    private static readonly Option<string?> s_csv = new("--csv")
+    {
+        HelpName = "file",
+        Description = "Write the lines as CSV to this file.",
+    };
+
+    public static Command Create()
+    {
+        Command command = new("journal", Help) { s_data, s_month, s_csv };
+        command.SetAction(RunAsync);
+        return command;
+    }
+
+    private static async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
+    {
+        using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+        JournalAnswer sums = await control.JournalAsync(parsed.GetValue(s_month), stop);
+        if (parsed.GetValue(s_csv) is { } file)
+        {
+            byte[] lines = await control.JournalFileAsync(sums.Month, stop);
+            await CdrsCommand.WriteAsync(file, System.Text.Encoding.UTF8.GetString(lines), stop);
+            Console.WriteLine($"Wrote {file}.");
+
+            // The export has booked whatever was missing.
+            sums = await control.JournalAsync(sums.Month, stop);
+        }
+
+        Console.WriteLine($"{sums.Month} ({sums.TimeZone}), with tax:");
+        Show("Sales to your drivers", sums.Drivers);
+        Show("Sales to roaming partners", sums.Partners);
+        Show("Sales to members", sums.Members);
+        Show("Purchases from members", sums.Purchases);
+        Show("Payments received, less sent", sums.Payments);
+        if (!sums.Ended)
+        {
+            Console.WriteLine("This month has not ended, so it can get more lines.");
+        }
+
+        if (!sums.Complete)
+        {
+            await Console.Error.WriteLineAsync(
+                "warning: this node lacks or is still reading a part of the history, so old "
+                + "charges may be missing");
+        }
+
+        return ExitCodes.Passed;
+    }
+
+    private static void Show(string name, Money[] amounts) => Console.WriteLine(
+        $"  {name,-30}{(amounts.Length == 0 ? "none" : string.Join(" + ", amounts))}");
+}

@@ -1,0 +1,36 @@
+<script lang="ts">
+  // A month's sales, purchases and payments, and the file for the bookkeeper.
+  import Download from '@lucide/svelte/icons/download';
+  import { resource } from '../../../shared/resource.svelte';
+  import { address } from '../../../shared/router';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import { urlOf } from '../routes';
+  import { cash, control } from '../world';
+  import { t } from './bills.texts';
+  import MonthSelect from './MonthSelect.svelte';
+
+  const accounts = ['drivers', 'partners', 'members', 'purchases', 'payments'] as const;
+  const chosen = $derived($address.query.get('month') ?? undefined);
+  const journal = resource((signal) => control.get('/journal', signal, { month: chosen }));
+</script>
+
+<Loaded from={journal}>
+  {#snippet children(sums)}
+    <div class="card stack">
+      <div class="fields spread">
+        <MonthSelect month={sums.month} timeZone={sums.timeZone} />
+        <a class="button" href={urlOf('/journal/file', { month: sums.month, bom: true })} download>
+          <Download aria-hidden="true" />{$t('journal.export')}
+        </a>
+      </div>
+      {#each accounts as account (account)}
+        <p class="row spread">
+          <span>{$t(`journal.${account}`)}</span>
+          <strong>{sums[account].map((each) => $cash(each)).join(' + ') || '—'}</strong>
+        </p>
+      {/each}
+      {#if !sums.ended}<p class="note">{$t('draft')}</p>{/if}
+      {#if !sums.complete}<p class="note">{$t('journal.incomplete')}</p>{/if}
+    </div>
+  {/snippet}
+</Loaded>
