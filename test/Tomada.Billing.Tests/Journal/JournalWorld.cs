@@ -120,6 +120,9 @@ internal sealed class JournalWorld : IAsyncDisposable
     {
         await FollowAsync();
         await Network.RestartAsync(company);
+
+        // The simulation stores no blocks, so a start clears the history, which is then rebuilt.
+        _indexed.Remove(company);
         await PassAsync(TimeSpan.FromMinutes(1));
     }
 
