@@ -1836,6 +1836,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/invoices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the closed periods and partners' months that have invoices to issue.
+         * @description Role: `look`.
+         */
+        get: operations["listInvoiceDrafts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/invoices/{period}": {
         parameters: {
             query?: never;
@@ -5665,6 +5685,13 @@ export interface components {
             /** @description The sum of the three, which equals the charges on the ledger. */
             total: components["schemas"]["Money"];
         };
+        /** @description The invoices that are not issued yet. */
+        InvoiceDrafts: {
+            /** @description The periods that have drafts, and then the months, the oldest first. */
+            items: components["schemas"]["PeriodDrafts"][];
+            /** @description False while the node cannot read the newest period or month. An older one that it cannot read, for example after pruning, is left out. */
+            complete: boolean;
+        };
         /** @description The names of an invoice's files. */
         InvoiceFiles: {
             /** @description The readable document. */
@@ -7869,6 +7896,21 @@ export interface components {
              * @default false
              */
             dryRun?: boolean;
+        };
+        /** @description A closed period that has drafts. */
+        PeriodDrafts: {
+            /**
+             * Format: int32
+             * @description Its number. For roaming partners, a month such as 202701.
+             */
+            period: number;
+            /** @description Whether it is such a month. */
+            outside: boolean;
+            /**
+             * Format: int32
+             * @description The number of its drafts, including those that have problems.
+             */
+            drafts: number;
         };
         /** @description A Pix code that pays one payment. */
         PixCode: {
@@ -12008,6 +12050,28 @@ export interface operations {
             "5XX": components["responses"]["Problem"];
         };
     };
+    listInvoiceDrafts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InvoiceDrafts"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
     listInvoices: {
         parameters: {
             query?: never;
@@ -12543,6 +12607,8 @@ export interface operations {
                 text?: string;
                 /** @description If true, only this company's drivers, at any CPO. */
                 ownDrivers?: boolean;
+                /** @description If true, begin with a byte order mark, so that Excel reads accents. */
+                bom?: boolean;
             };
             header?: never;
             path?: never;
@@ -13793,6 +13859,8 @@ export interface operations {
                 month?: string;
                 /** @description Required while `mayRepeat` is true. It confirms that you check for billed lines. */
                 restored?: boolean;
+                /** @description If true, begin with a byte order mark, so that Excel reads accents. */
+                bom?: boolean;
             };
             header?: never;
             path?: never;
