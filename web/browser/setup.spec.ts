@@ -140,7 +140,7 @@ async function askToAccept(page: Page, charger: Charger, company: Company, partn
   await glance(page, 'the sessions to review');
   await held.getByRole('link').click();
   await button(page, 'Bill session').click();
-  await page.getByLabel(/^Amount \(/).fill('1,25');
+  await page.getByLabel(/^Amount .+ optional\)/).fill('1,25');
   await page.getByLabel('Card ID').fill('04B1B2B3');
   await expect(page.getByText('Amount to bill: R$1.25')).toBeVisible();
   await glance(page, 'billing a session');

@@ -36,13 +36,15 @@ public sealed record HealthAnswer(
 /// <param name="Partner">The other company in a task.</param>
 /// <param name="Amount">The money at stake.</param>
 /// <param name="Deadline">The time on the ledger clock by which to act.</param>
+/// <param name="Count">The number of records in a task, such as sessions to review.</param>
 public sealed record HealthProblemAnswer(
     string Code, string Subject, string Severity, string Message, string Since,
     [property: JsonIgnore(Condition = WhenWritingNull)] string? Link = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] string? Action = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] string? Partner = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] Money? Amount = null,
-    [property: JsonIgnore(Condition = WhenWritingNull)] Timestamp? Deadline = null)
+    [property: JsonIgnore(Condition = WhenWritingNull)] Timestamp? Deadline = null,
+    [property: JsonIgnore(Condition = WhenWritingNull)] int? Count = null)
 {
     public const string Notice = "notice";
 }

@@ -30,6 +30,8 @@ namespace Tomada.Api.Control;
 /// <param name="TariffCost">The tariff's price, if a backend's total, a doubt or staff have lowered
 /// the cost.</param>
 /// <param name="Doubt">What is uncertain about its energy or time, even if it is billed.</param>
+/// <param name="Owed">Its real payer and that payer's price. Absent in lists, without a payer, and
+/// once the ledger has its CDR.</param>
 public sealed record CpoSessionAnswer(
     string Id,
     string State,
@@ -53,7 +55,24 @@ public sealed record CpoSessionAnswer(
     Money? Remaining = null,
     SessionHoldAnswer? Hold = null,
     Money? TariffCost = null,
-    string? Doubt = null);
+    string? Doubt = null,
+    OwedAnswer? Owed = null);
+
+/// <summary>What the real payer of a session is billed, under its plan.</summary>
+/// <param name="Payer">A member, a roaming partner, the ID of an own driver, or `ocpi:NAME` for the
+/// guests and customers of a connection.</param>
+/// <param name="Amount">The amount with taxes, or without them under reverse charge.</param>
+/// <param name="Uncapped">The same if the eMSP raises its cap.</param>
+/// <param name="Plan">The payer's plan, if it has one.</param>
+public sealed record OwedAnswer(string Payer, Money Amount, Money Uncapped, string? Plan = null);
+
+/// <summary>The values with which a session in review can be billed now.</summary>
+/// <param name="EnergyWh">The request's `energyWh`.</param>
+/// <param name="Amount">The request's `amount`. Absent if the tariff decides it.</param>
+/// <param name="Cost">The list price that results, up to the cap.</param>
+/// <param name="Owed">What the payer is then billed, if this node can tell.</param>
+public sealed record BillProposalAnswer(
+    long EnergyWh, Money? Amount, Money Cost, OwedAnswer? Owed);
 
 /// <summary>Why a session needs review, for how much and until when.</summary>
 /// <param name="Causes">The causes, the main one first.</param>
@@ -62,8 +81,11 @@ public sealed record CpoSessionAnswer(
 /// closed or has no tariff.</param>
 /// <param name="Deadline">The last time to bill or correct it. Without a usable voucher, the last
 /// time to ask an eMSP. Absent if there is none.</param>
+/// <param name="Proposal">What billing its cause would do. Absent if staff must decide it
+/// separately.</param>
 public sealed record SessionHoldAnswer(
-    HoldCauseAnswer[] Causes, Money? Amount, Timestamp? Deadline);
+    HoldCauseAnswer[] Causes, Money? Amount, Timestamp? Deadline,
+    BillProposalAnswer? Proposal = null);
 
 /// <summary>One cause of a review. Its code determines which arguments it has.</summary>
 /// <param name="Code">A code from the guide to reviewing sessions, such as `no-payer`. Later
@@ -94,9 +116,12 @@ public sealed record CpoSessionPageAnswer(
     ReviewSumAnswer[]? Causes = null);
 
 /// <summary>What a request to bill a session would do.</summary>
-/// <param name="Cost">The price with the given values.</param>
-/// <param name="Amount">What is billed or requested, unless the eMSP raises its cap.</param>
-public sealed record BillPreviewAnswer(Money Cost, Money Amount);
+/// <param name="Cost">The list price with the given values.</param>
+/// <param name="Amount">What is billed or requested, unless the eMSP raises its cap. It is
+/// a list amount, before any plan.</param>
+/// <param name="Owed">What the real payer is billed. Absent for an own driver with a reservation,
+/// and for a request to this company itself, because their plan is applied later.</param>
+public sealed record BillPreviewAnswer(Money Cost, Money Amount, OwedAnswer? Owed = null);
 
 /// <summary>Bills a session, or corrects its CDR. Without any value, the session is billed as it
 /// was reported. Otherwise an omitted value keeps its earlier correction.</summary>
@@ -104,12 +129,15 @@ public sealed record BillPreviewAnswer(Money Cost, Money Amount);
 /// <param name="End">The end, in ledger time. Default: the time of the last reading.</param>
 /// <param name="Note">The reason, for this company's records. At most 500 characters.</param>
 /// <param name="Start">The start, in ledger time. Default: the reported start.</param>
-/// <param name="Amount">The amount with taxes. It cannot exceed what the tariff gives.</param>
+/// <param name="Amount">The list amount with taxes, before the payer's plan. It cannot exceed what
+/// the tariff gives.</param>
 /// <param name="Payer">An eMSP. The session is billed once its staff accept it.</param>
 /// <param name="Card">The ID of the card that was used. Its eMSP becomes the payer.</param>
+/// <param name="Owed">What the payer is billed under its plan. If the plan cannot give exactly this
+/// amount, the next lower one is billed. It excludes `amount`, `payer` and `card`.</param>
 public sealed record BillSessionRequest(
     long? EnergyWh = null, Timestamp? End = null, string? Note = null, Timestamp? Start = null,
-    Money? Amount = null, string? Payer = null, string? Card = null);
+    Money? Amount = null, string? Payer = null, string? Card = null, Money? Owed = null);
 
 /// <summary>A session that no voucher covers, which its CPO asks this company to accept.</summary>
 /// <param name="Id">The request's ID. It changes if the CPO changes any value.</param>

@@ -1,11 +1,12 @@
 using System.Text.Json.Serialization;
 using Tomada.Ledger;
+using Tomada.Primitives;
 
 namespace Tomada.Api.Control;
 
 /// <summary>A search in the company's records.</summary>
-/// <param name="Text">Words that a record contains. A card's ID must be complete, and is searched
-/// only with the role operate.</param>
+/// <param name="Text">Words that a record contains. The ID of a card or a contract must be
+/// complete, and is searched only with the role operate.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record StaffSearchRequest(string Text);
 
@@ -16,9 +17,24 @@ public sealed record StaffSearchRequest(string Text);
 /// <param name="Payments">The company's settlement payments, newest first, found by reference,
 /// partner, month or amount.</param>
 /// <param name="HasMore">Whether further records match.</param>
+/// <param name="Sessions">Sessions and fees, found by at least 8 characters of the ID of a session,
+/// a CDR or a receipt. Those that were sent by OCPI are also found by that session ID, CDR ID,
+/// authorization reference, card or contract.</param>
+/// <param name="Documents">Issued invoices, found by number. Adjustments and the payments of
+/// roaming partners, found by reference.</param>
 public sealed record StaffSearchAnswer(
     DriverAnswer[] Drivers, OwnCardAnswer[] Cards, FoundEvseAnswer[] Evses,
-    FoundPaymentAnswer[] Payments, bool HasMore);
+    FoundPaymentAnswer[] Payments, bool HasMore, SessionRowAnswer[]? Sessions = null,
+    FoundDocumentAnswer[]? Documents = null);
+
+/// <summary>An invoice, or a payment outside the ledger, that matches a search.</summary>
+/// <param name="Kind">INVOICE, ADJUSTMENT, PARTNER_INVOICE or PARTNER_PAYMENT.</param>
+/// <param name="Number">The invoice's number, or the payment's reference.</param>
+/// <param name="Period">Its settlement period, or a roaming partner's month such as 202701.</param>
+/// <param name="Partner">The other company.</param>
+/// <param name="Total">Its amount.</param>
+public sealed record FoundDocumentAnswer(
+    string Kind, string Number, int Period, string Partner, Money Total);
 
 /// <summary>An EVSE that matches a search.</summary>
 /// <param name="Id">Its ID.</param>

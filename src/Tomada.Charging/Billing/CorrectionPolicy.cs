@@ -59,6 +59,62 @@ public static class CorrectionPolicy
             session with { Correction = session.Correction! with { BillsAllTime = true } });
     }
 
+    /// <summary>Proposes less energy if the EVSE cannot have delivered it, or else null.</summary>
+    public static long? ProposeEnergy(LedgerState state, CpoSession session, Timestamp? end) =>
+        session.MainCause == HoldCode.ImpossibleEnergy
+            ? Math.Min(
+                session.Last.EnergyWh, EndPolicy.MostWh(state, session, end ?? session.Last.At))
+            : null;
+
+    /// <summary>
+    /// Finds the list amount for which the payer owes what staff have typed. A plan above the list
+    /// price skips some amounts, and the payer then owes the next lower one.
+    /// </summary>
+    /// <param name="owed">What the payer shall owe.</param>
+    /// <param name="full">The tariff's price of the whole session.</param>
+    /// <param name="owedAt">Returns what the payer owes for a list amount.</param>
+    public static (Money List, Objection? Why) FindListAmount(
+        Money owed, Money full, Func<Money, Money> owedAt)
+    {
+        (Money least, Money most) = (owedAt(Money.Zero(full.Currency)), owedAt(full));
+        if (owed.Currency != most.Currency || owed.Amount < least.Amount
+            || owed.Amount > most.Amount)
+        {
+            return (full, new(
+                $"its payer can be billed {least} to {most}, so the amount cannot be {owed}",
+                $"O pagador pode ser cobrado de {least} a {most}, e o valor não pode ser {owed}."));
+        }
+
+        (long fits, long exceeds) = (0, full.Amount + 1);
+        while (exceeds - fits > 1)
+        {
+            long middle = fits + ((exceeds - fits) / 2);
+            bool isTooMuch = owedAt(full with { Amount = middle }).Amount > owed.Amount;
+            (fits, exceeds) = isTooMuch ? (fits, middle) : (middle, exceeds);
+        }
+
+        return (full with { Amount = fits }, null);
+    }
+
+    /// <summary>Returns what another member owes for a list amount of a session. Under reverse
+    /// charge, that has no tax.</summary>
+    public static Money OwedByMember(
+        LedgerState state, CpoSession session, SessionCosts costs, Money list)
+    {
+        CompanyId emsp = session.Request?.Home ?? session.Home!.Value;
+        if (!ReverseCharging.Applies(state.Rules, emsp, session.Report.Evse.Company))
+        {
+            return list;
+        }
+
+        SessionPrice? price = ReportPricing.PriceInDetail(
+            session.Request?.Tariff ?? costs.TariffOf(session.Offer!),
+            session.Request?.TimeZone ?? session.TimeZone, SessionCosts.PeriodsOf(session)).Price;
+        return price is { BeforeTaxes.Amount: var net, AfterTaxes.Amount: var total } && net < total
+            ? list with { Amount = TaxSplit.Share(list.Amount, net, total) }
+            : list;
+    }
+
     /// <summary>Checks the price of a session with the values of staff.</summary>
     /// <param name="state">The ledger.</param>
     /// <param name="session">The priced session.</param>

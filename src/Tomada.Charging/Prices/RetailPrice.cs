@@ -39,8 +39,9 @@ public sealed record RetailPrice(Money Original, TaxPart Owed, Money Margin)
         ImmutableArray<TaxPart> retail = Repricing.Apply(rule, list);
         if (lowered is var (full, asked) && asked.Amount < Repricing.TotalOf(full).Amount)
         {
-            ImmutableArray<TaxPart> share =
-                Repricing.Scaled(Repricing.Apply(rule, full), Repricing.TotalOf(full), asked);
+            ImmutableArray<TaxPart> share = WithEnergyOf(
+                full,
+                Repricing.Scaled(Repricing.Apply(rule, full), Repricing.TotalOf(full), asked));
 
             // A cap can have lowered the list total further.
             bool isLower = Repricing.TotalOf(share).Amount < Repricing.TotalOf(retail).Amount;
@@ -49,7 +50,7 @@ public sealed record RetailPrice(Money Original, TaxPart Owed, Money Margin)
 
         if (maximum is { } most && most.Amount < Repricing.TotalOf(retail).Amount)
         {
-            retail = TaxSplit.Reduce(retail, most);
+            retail = WithEnergyOf(retail, TaxSplit.Reduce(retail, most));
         }
 
         ImmutableArray<TaxPart> left = Credited(retail);
@@ -61,6 +62,11 @@ public sealed record RetailPrice(Money Original, TaxPart Owed, Money Margin)
             remaining is { Amount: 0 } nothing
                 ? TaxSplit.Of(nothing)
                 : Repricing.Scaled(parts, listTotal, remaining ?? listTotal);
+
+        // Unlike a credit, a lower price still sells all the energy that the CDR states.
+        static ImmutableArray<TaxPart> WithEnergyOf(
+            ImmutableArray<TaxPart> whole, ImmutableArray<TaxPart> cheaper) =>
+            [.. cheaper.Zip(whole, (part, sold) => part with { EnergyWh = sold.EnergyWh })];
 
         static TaxPart Sum(ImmutableArray<TaxPart> parts) =>
             parts.Aggregate((sum, each) => sum.Plus(each))!;

@@ -60,7 +60,7 @@ internal sealed record CauseDecision(
         }
 
         Money? amount = Action == "bill"
-            ? (await control.PreviewBillAsync(session.Id, Request, ct, Cause)).Amount
+            ? BilledOf(await control.PreviewBillAsync(session.Id, Request, ct, Cause))
             : session.Hold?.Amount ?? session.Remaining ?? session.Cost;
         if (!IsPreview)
         {
@@ -70,6 +70,8 @@ internal sealed record CauseDecision(
         }
 
         return amount;
+
+        static Money BilledOf(BillPreviewAnswer preview) => preview.Owed?.Amount ?? preview.Amount;
     }
 
     private string Summarize(List<Money?> amounts, int listed)

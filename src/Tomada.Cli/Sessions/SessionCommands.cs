@@ -26,6 +26,9 @@ internal static class SessionCommands
         """
         Show one session in full.
 
+        You can also name a roaming partner's session by its OCPI session ID, the ID of one of its
+        CDRs, or its authorization reference.
+
         Example: tomada session show 3f9c21ab --data aratu
         """;
 
@@ -38,8 +41,8 @@ internal static class SessionCommands
         eMSP's staff are then asked to accept it. If you give any value, the others keep your
         earlier corrections.
 
-        With --cause, each session is billed at its proposed amount. The exit code is 1 if any of
-        them is rejected.
+        With --cause, each session is billed as 'tomada session list --review' proposes. The exit
+        code is 1 if any of them is rejected.
 
         Examples:
           tomada session bill 3f9c21ab --data aratu --energy-wh 18400 --dry-run
@@ -137,7 +140,13 @@ internal static class SessionCommands
     private static readonly Option<string?> s_amount = new("--amount")
     {
         HelpName = "amount",
-        Description = "The amount with taxes, such as 12.50, up to the tariff's price.",
+        Description = "The list amount with taxes, before the payer's plan. See --owed.",
+    };
+
+    private static readonly Option<string?> s_owed = new("--owed")
+    {
+        HelpName = "amount",
+        Description = "What the payer is billed, such as 12.50, up to its price for the session.",
     };
 
     private static readonly Option<string?> s_payer = new("--payer")
@@ -159,11 +168,10 @@ internal static class SessionCommands
     public static Command Create() => new("session", Help)
     {
         ListSessions.Create(),
-        Define("show", ShowHelp, async (control, id, parsed, stop) =>
-            Describe(await control.CpoSessionAsync(id, stop), parsed)),
+        Define("show", ShowHelp, ShowAsync),
         Define(
-            "bill", BillHelp, BillAsync, s_energy, s_start, s_end, s_amount, s_card, s_payer,
-            s_note, s_dryRun, s_cause, s_evse, s_yes),
+            "bill", BillHelp, BillAsync, s_energy, s_start, s_end, s_owed, s_amount, s_card,
+            s_payer, s_note, s_dryRun, s_cause, s_evse, s_yes),
         Decision("write-off", WriteOffHelp, s_cause, s_evse, s_yes),
         Decision("dismiss", DismissHelp, s_cause, s_evse, s_yes),
         Decision("stop", StopHelp),
@@ -179,32 +187,49 @@ internal static class SessionCommands
             ? SessionText.Json(session, ControlJson.Default.CpoSessionAnswer)
             : SessionText.Details(session);
 
+    private static async Task<string> ShowAsync(
+        ControlClient control, string id, ParseResult parsed, CancellationToken stop)
+    {
+        try
+        {
+            return Describe(await control.CpoSessionAsync(id, stop), parsed);
+        }
+        catch (UserException unknown)
+            when (unknown.ExitCode == ExitCodes.Failed && !id.All(char.IsAsciiHexDigit))
+        {
+            throw UserException.Configuration(unknown.Message);
+        }
+    }
+
     private static async Task<string> BillAsync(
         ControlClient control, string id, ParseResult parsed, CancellationToken stop)
     {
-        Money? amount = null;
-        if (parsed.GetValue(s_amount) is { } text)
-        {
-            Money cost = (await control.CpoSessionAsync(id, stop)).Cost
-                ?? throw UserException.Configuration(
-                    "The session has no tariff, so --amount has no currency. Leave it out.");
-            amount = Typed.Amount("--amount", text, cost.Currency);
-        }
-
         BillSessionRequest request = new(
             parsed.GetValue(s_energy), parsed.GetValue(s_end), parsed.GetValue(s_note),
-            parsed.GetValue(s_start), amount, parsed.GetValue(s_payer), parsed.GetValue(s_card));
+            parsed.GetValue(s_start), await ReadAsync(s_amount), parsed.GetValue(s_payer),
+            parsed.GetValue(s_card), await ReadAsync(s_owed));
         if (!parsed.GetValue(s_dryRun))
         {
             return Describe(await control.BillSessionAsync(id, request, stop), parsed);
         }
 
         BillPreviewAnswer preview = await control.PreviewBillAsync(id, request, stop);
-        string capped =
-            preview.Amount == preview.Cost ? "" : $", or {preview.Cost} if the eMSP raises its cap";
         return parsed.GetValue(s_json)
             ? SessionText.Json(preview, ControlJson.Default.BillPreviewAnswer)
-            : $"Would bill {preview.Amount}{capped}. Nothing was changed.\n";
+            : $"Would bill {SessionText.Describe(preview)}. Nothing was changed.\n";
+
+        async Task<Money?> ReadAsync(Option<string?> option)
+        {
+            if (parsed.GetValue(option) is not { } text)
+            {
+                return null;
+            }
+
+            Money cost = (await control.CpoSessionAsync(id, stop)).Cost
+                ?? throw UserException.Configuration(
+                    $"The session has no tariff, so {option.Name} has no currency. Leave it out.");
+            return Typed.Amount(option.Name, text, cost.Currency);
+        }
     }
 
     private static Command Decision(string action, string help, params Option[] options) => Define(
@@ -225,7 +250,7 @@ internal static class SessionCommands
         }
 
         Option[] unfit =
-            id is null ? [s_energy, s_start, s_end, s_amount, s_card, s_json] : [s_evse];
+            id is null ? [s_energy, s_start, s_end, s_owed, s_amount, s_card, s_json] : [s_evse];
         if (Array.Find(unfit, each => parsed.GetResult(each) is { Implicit: false }) is { } option)
         {
             string other = id is null ? "--cause" : "a session ID";
@@ -256,13 +281,14 @@ internal static class SessionCommands
                 return await many.RunAsync(control, Console.Out, stop);
             }
 
-            if (id!.Length == 0 || !id.All(char.IsAsciiHexDigit))
+            bool isOcpiId = name == "show" && id!.Any(char.IsAsciiLetterOrDigit);
+            if (!isOcpiId && (id!.Length == 0 || !id.All(char.IsAsciiHexDigit)))
             {
                 throw UserException.Configuration(
                     $"'{id}' is not a session ID. Copy one from 'tomada session list'.");
             }
 
-            Console.Write(await send(control, id.ToLowerInvariant(), parsed, stop));
+            Console.Write(await send(control, id!.ToLowerInvariant(), parsed, stop));
             return ExitCodes.Passed;
         });
         return command;

@@ -63,6 +63,23 @@ internal static class SessionText
 
     public static string ShortId(CpoSessionAnswer session) => session.Id[..ShownDigits];
 
+    /// <summary>Continues "Would bill".</summary>
+    public static string Describe(BillPreviewAnswer preview)
+    {
+        Money amount = preview.Owed?.Amount ?? preview.Amount;
+        Money most = preview.Owed?.Uncapped ?? preview.Cost;
+        return (preview.Owed is { } owed ? Describe(owed) : $"{amount} at the list price")
+            + (most == amount ? "" : $", or {most} if the eMSP raises its cap");
+    }
+
+    private static string Describe(OwedAnswer owed) =>
+        $"{owed.Amount} to {owed.Payer}{(owed.Plan is null ? "" : $" under the plan {owed.Plan}")}";
+
+    private static string? Describe(BillProposalAnswer? proposal) => proposal is null
+        ? null
+        : $"{Kwh(proposal.EnergyWh)} kWh for "
+            + (proposal.Owed is { } owed ? Describe(owed) : $"{proposal.Cost} at the list price");
+
     private static string[] Align(string[][] rows)
     {
         int[] widths = [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
@@ -78,6 +95,7 @@ internal static class SessionText
         {
             text.AppendLine(lines[i]);
             Field(text, "  Review", i == 0 ? null : page.Items[i - 1].Review);
+            Field(text, "  Proposal", i == 0 ? null : Describe(page.Items[i - 1].Hold?.Proposal));
         }
 
         return text.Append(Display.Count(page.Items.Length, "session"))
@@ -102,6 +120,11 @@ internal static class SessionText
         Field(text, "Claimed", session.ClaimedWh is { } claimed ? $"{Kwh(claimed)} kWh" : null);
         Field(text, "Cost", session.Cost?.ToString());
         Field(text, "By tariff", session.TariffCost?.ToString());
+        Field(
+            text, "Price",
+            session.Owed is { } owed && (owed.Payer, owed.Uncapped) != (session.Home, session.Cost)
+                ? Describe(owed)
+                : null);
         Field(text, "Doubt", session.Review is null ? session.Doubt : null);
         Field(text, "Credited", session.Remaining is { } left ? $"{left} remains" : null);
         Field(
@@ -116,6 +139,7 @@ internal static class SessionText
         Field(
             text, "Cause",
             session.Hold is { } hold ? string.Join(", ", hold.Causes.Select(x => x.Code)) : null);
+        Field(text, "Proposal", Describe(session.Hold?.Proposal));
         Field(text, "Note", session.Note);
         return text.ToString();
     }

@@ -71,6 +71,11 @@ internal sealed class OcpiService : IAsyncDisposable
         ? GuestLinks.Find(bridge.Context, bridge.Module<FeedModule>().Directory, evse)
         : null;
 
+    /// <inheritdoc cref="SessionTables.Search"/>
+    public List<LegId> FindSessions(string text, int limit, bool byCard = false) =>
+        Bridge?.Context.Database.Read(db => SessionTables.Search(db, text.Trim(), byCard, limit))
+        ?? [];
+
     public IEnumerable<HealthFinding> CheckHealth()
     {
         if (Bridge is not { } bridge)

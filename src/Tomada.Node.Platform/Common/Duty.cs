@@ -10,6 +10,7 @@ namespace Tomada.Node.Common;
 /// <param name="Partner">The other company.</param>
 /// <param name="Amount">The money at stake.</param>
 /// <param name="Deadline">The time on the ledger clock by which to do it.</param>
+/// <param name="Count">The number of records that it concerns.</param>
 internal sealed record Duty(
     string Action, string Page, CompanyId? Partner = null, Money? Amount = null,
-    Timestamp? Deadline = null);
+    Timestamp? Deadline = null, int? Count = null);

@@ -42,13 +42,19 @@ internal sealed class SessionHistory(
     /// search for trips ends that long before the start of the query.</param>
     public SessionHistoryAnswer Read(SessionCursor at, long horizonMs)
     {
-        SessionCursor next = new(
+        // A text that is an ID needs no search through all sessions.
+        _rows.AddRange(query.Text is { } text && at == SessionCursor.First
+            ? new SessionFinder(Sources, Limit).Find(text, query.Named)
+            : []);
+        bool isId = _rows.Count > 0;
+        SessionQuery filter = isId ? query with { Text = null } : query;
+        SessionCursor next = isId ? default : new(
             at.Trips == 0 ? 0 : AddTrips(at.Trips, horizonMs),
             at.Drivers == 0 || query.IsFees ? 0 : AddDrivers(at.Drivers),
             at.Evses == 0 || query.IsFees || query.Driver is not null ? 0 : AddVisitors(at.Evses));
         return new SessionHistoryAnswer(
             [
-                .. _rows.Where(each => query.Matches(each, sources))
+                .. _rows.Where(each => filter.Matches(each, sources))
                     .OrderByDescending(each => each.StartedAt)
                     .Select(new RetailRows(Sources).Add),
             ],

@@ -15,6 +15,9 @@ public static class SessionHistoryLimits
     /// </summary>
     public const int ReadingsSearchedMax = 1_000;
 
+    /// <summary>The fewest characters of an ID by which a search looks a session up.</summary>
+    public const int IdPrefixMin = 8;
+
     /// <summary>How often the node tries to book a session that it cannot price. After that, it
     /// tries again only if the session changes.</summary>
     public const int BookingTriesMax = 400;

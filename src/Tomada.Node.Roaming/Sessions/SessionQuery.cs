@@ -24,6 +24,9 @@ internal sealed record SessionQuery(
     /// <summary>Words that must all occur in the row's IDs and names.</summary>
     public string? Text { get; init; }
 
+    /// <summary>The legs that OCPI knows by <see cref="Text"/>.</summary>
+    public IReadOnlyList<LegId> Named { get; init; } = [];
+
     /// <summary>True for only the company's own drivers, at any CPO.</summary>
     public bool IsOwnDrivers { get; init; }
 

@@ -5,20 +5,28 @@ using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Ocpi;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Sessions;
 using Tomada.Primitives;
+using EmspService = Tomada.Node.Roaming.Emsp.EmspService;
 
 namespace Tomada.Node.Control;
 
 /// <summary>The routes with which staff see and decide the sessions at their EVSEs.</summary>
-internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
+internal sealed class CpoSessionEndpoints(
+    CpoService cpo, NodeConfig config, Started<OcpiService> ocpi, Started<EmspService> emsp)
 {
     private const int PageDefault = 100;
     private const int PrefixMin = 4;
 
     private static readonly ControlParameter s_id =
         new("id", typeof(string), "The session's ID, or at least its first 4 digits.");
+
+    private static readonly ControlParameter s_anyId = new(
+        "id", typeof(string),
+        "The session's ID, or at least its first 4 digits. It can also be an OCPI session ID, "
+        + "CDR ID or authorization reference.");
 
     private static readonly ControlParameter s_state =
         new("state", typeof(string), "Only sessions in this state.");
@@ -52,7 +60,7 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
     private static readonly ControlParameter s_forCause = new(
         "cause", typeof(string),
         "For a decision about many sessions: reject it unless the session still has this cause. "
-        + "Billing then uses the proposed amount, and rejects a session with another cause.");
+        + "Billing then uses its proposal, and rejects a session with another cause.");
 
     private delegate Task<ReviewResult> Decide(Digest id, string? note, HoldCode? cause);
 
@@ -66,8 +74,8 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
             context => self().List(context));
         routes.Get(
             new("/cpo-sessions/{id}", "getCpoSession", StaffRole.Look,
-                "Get a session at one of this company's EVSEs.", s_id),
-            context => self().AnswerOf(self().Find(context)));
+                "Get a session at one of this company's EVSEs.", s_anyId),
+            context => self().AnswerOf(self().FindByOcpiId(context) ?? self().Find(context)));
         routes.Post(
             Route("bill", "billSession", StaffRole.Money,
                 "Bill a session. If it has a CDR, that is replaced."),
@@ -114,8 +122,16 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
             throw ControlProblem.Invalid("payer", text, "a company such as br-bbb");
         }
 
+        if (request is { Owed: not null } and not { Amount: null, Payer: null, Card: null })
+        {
+            throw ControlProblem.BadRequest(
+                "'owed' cannot be combined with 'amount', 'payer' or 'card'. Use 'amount' to ask "
+                + "an eMSP for less than the list price.");
+        }
+
         return new(
-            request.Start, request.Amount, request.Payer is null ? null : payer, request.Card);
+            request.Start, request.Amount, request.Payer is null ? null : payer, request.Card,
+            request.Owed);
     }
 
     private CpoSessionPageAnswer List(HttpContext context)
@@ -169,7 +185,7 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
         List<(long Sequence, CpoSession Session)> rows =
             cpo.Store.List(filter, before ?? long.MaxValue, limit + 1);
         return new CpoSessionPageAnswer(
-            [.. rows.Take(limit).Select(each => AnswerOf(each.Session))],
+            [.. rows.Take(limit).Select(each => ItemOf(each.Session))],
             rows.Count > limit ? rows[^2].Sequence : null);
     }
 
@@ -177,7 +193,7 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
     private CpoSessionPageAnswer PageOf(ReviewItem[] items, int skipped, int limit) => new(
         [
             .. items.Skip(skipped).Take(limit).Select(each => cpo.Store.Find(each.Id))
-                .OfType<CpoSession>().Where(each => each.NeedsReview).Select(AnswerOf),
+                .OfType<CpoSession>().Where(each => each.NeedsReview).Select(ItemOf),
         ],
         skipped + limit < items.Length ? skipped + limit : null);
 
@@ -193,7 +209,34 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
             cpo.Review.Preview(
                 Find(context), request.EnergyWh, request.End, ChangesOf(request), CauseOf(context)),
             "bill");
-        return new(billed.Cost!.Value, billed.Request?.Amount ?? billed.CappedCost!.Value);
+        return new(
+            billed.Cost!.Value, billed.Request?.Amount ?? billed.CappedCost!.Value,
+            cpo.Review.FindOwed(billed));
+    }
+
+    /// <summary>A partner chooses its references, so none of them hides a session's own ID.
+    /// </summary>
+    private CpoSession? FindByOcpiId(HttpContext context)
+    {
+        string id = s_anyId.Text(context)!;
+        bool isHex = id.All(char.IsAsciiHexDigit);
+        if (isHex && cpo.Store.FindByPrefix(id).Count > 0)
+        {
+            return null;
+        }
+
+        List<LegId> legs = ocpi.Current?.FindSessions(id, limit: 2) ?? [];
+        return legs.Select(each => emsp.Require().Find(each)?.Authorization).OfType<Digest>()
+            .Select(cpo.Store.FindByGrant).OfType<CpoSession>().ToArray() switch
+        {
+            [var one] => one,
+            [] when isHex => null,
+            [] => throw ControlProblem.BadRequest(
+                $"'{ControlProblem.Shorten(id)}' is not a session ID, and no session at your EVSEs "
+                + "has it as an OCPI ID. Copy one from 'tomada session list'."),
+            _ => throw ControlProblem.BadRequest(
+                "Several sessions have this authorization reference. Use the ID of the CDR."),
+        };
     }
 
     private CpoSession Find(HttpContext context)
@@ -230,7 +273,13 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
         return AnswerOf(Require(await decide(cpo.Review)(id, note, CauseOf(context)), verb));
     }
 
-    internal CpoSessionAnswer AnswerOf(CpoSession session) => new(
+    // Once the ledger has a CDR, that states what is owed.
+    internal CpoSessionAnswer AnswerOf(CpoSession session) =>
+        session.IsOffLedger(config.Company) || session.State is CpoState.Held or CpoState.Reporting
+            ? ItemOf(session) with { Owed = cpo.Review.FindOwed(session) }
+            : ItemOf(session);
+
+    private CpoSessionAnswer ItemOf(CpoSession session) => new(
         session.Id.ToString(),
         CpoSession.NameOf(session.State),
         session.Report.Evse.ToString(),
@@ -265,5 +314,6 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
                    each.At, each.Id, each.Detail),
         ],
         SessionHold.ProposeAmount(session),
-        cpo.Review.HoldDeadlineOf(session));
+        cpo.Review.HoldDeadlineOf(session),
+        cpo.Review.Propose(session));
 }

@@ -99,7 +99,7 @@ internal sealed class HealthReport(
     private static HealthProblemAnswer Describe(HealthProblem problem) => new(
         problem.Code, problem.Subject, NameOf(problem.Severity), problem.Message,
         Format(problem.Since), Link: null, problem.Duty?.Action, problem.Duty?.Partner?.Value,
-        problem.Duty?.Amount, problem.Duty?.Deadline);
+        problem.Duty?.Amount, problem.Duty?.Deadline, problem.Duty?.Count);
 
     private static string PageOf(HealthProblem problem) => problem switch
     {

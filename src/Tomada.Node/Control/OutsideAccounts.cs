@@ -4,6 +4,7 @@ using Tomada.Ledger;
 using Tomada.Node.Agreements;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sessions;
@@ -19,7 +20,8 @@ namespace Tomada.Node.Control;
 /// Gives what eMSPs outside the network owe to the invoices, the statements, bank matching and the
 /// list of things to do. Thread-safe.
 /// </summary>
-internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, DriverBills bills)
+internal sealed class OutsideAccounts(
+    LedgerClient ledger, EmspService emsp, DriverBills bills, OcpiService ocpi)
 {
     private const string Page = "finance/partners";
 
@@ -196,19 +198,22 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
     private IEnumerable<StatementLine> ReadLines(int period)
     {
         const int size = SessionHistoryLimits.RecordsPerPage;
+        ILookup<int, Timestamp?> closedAt = emsp.Bills.Read(rows => rows.Outside.ListDebts())
+            .ToLookup(each => each.Period, each => each.ClosedAt);
         long after = 0;
         while (emsp.Bills.Read(rows => rows.Outside.List(period, after, size)) is [_, ..] page)
         {
             after = page[^1].Number;
             foreach (OutsideLine line in page)
             {
-                yield return ToStatementLine(line);
+                Timestamp? end = closedAt[line.Corrects ?? period].FirstOrDefault();
+                yield return ToStatementLine(line, ledger.State.Clock.ToWall(end ?? ledger.Now()));
             }
         }
     }
 
-    /// <summary>The line has the session's OCPI ID, by which the partner knows it.</summary>
-    private StatementLine ToStatementLine(OutsideLine line)
+    /// <summary>The line has the session's OCPI IDs, by which the partner knows it.</summary>
+    private StatementLine ToStatementLine(OutsideLine line, Timestamp saleClosedAt)
     {
         (OutsideSale sale, TaxPart sum) = (line.Sale, line.Sale.Sum);
         StatementLine charge = new(
@@ -218,6 +223,8 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
             Taxes = sale.Parts,
             IsReverseCharged = sale.IsReverseCharged,
             Period = line.Period,
+            CdrId = ocpi.Bridge?.Context.Database.Read(db => SessionTables.FindCdrId(
+                db, sale.Leg, sum.Total, saleClosedAt.UnixMs, line.Corrects is not null)),
         };
         return line.Corrects is null ? charge : charge with
         {

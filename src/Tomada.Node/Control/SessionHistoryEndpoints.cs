@@ -6,6 +6,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.DriverApp;
+using Tomada.Node.Ocpi;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sessions;
 using Tomada.Node.Storage;
@@ -22,7 +23,8 @@ internal sealed class SessionHistoryEndpoints(
     NodeStore store,
     HistoryReader histories,
     CpoSessionEndpoints cpoSessions,
-    SignedValueService signedValues)
+    SignedValueService signedValues,
+    OcpiService ocpi)
 {
     private const long DayMs = 24 * 60 * 60 * 1_000;
 
@@ -51,8 +53,10 @@ internal sealed class SessionHistoryEndpoints(
     private static readonly ControlParameter s_state =
         new("state", typeof(string), "Only rows in this state, such as `DISPUTED`.");
 
-    private static readonly ControlParameter s_text =
-        new("text", typeof(string), "Words that must all occur in a row's IDs and names.");
+    private static readonly ControlParameter s_text = new(
+        "text", typeof(string),
+        "Words that must all occur in a row's IDs and names. It can also be a receipt's reference, "
+        + "or an OCPI session ID, CDR ID or authorization reference.");
 
     private static readonly ControlParameter s_ownDrivers =
         new("ownDrivers", typeof(bool), "If true, only this company's drivers, at any CPO.");
@@ -143,6 +147,9 @@ internal sealed class SessionHistoryEndpoints(
                 context, s_state, "CHARGING", "ENDED", "HELD", "ISSUED", "ACCEPTED", "SETTLED",
                 "DISPUTED", "CREDITED", "OWN", "FREE", "WRITTEN_OFF"),
             Text = s_text.Text(context),
+            Named = s_text.Text(context) is { Length: >= SessionHistoryLimits.IdPrefixMin } text
+                ? ocpi.FindSessions(text, SessionHistoryLimits.RecordsPerPage)
+                : [],
             IsOwnDrivers = s_ownDrivers.Flag(context),
         };
         const int max = SessionHistoryLimits.RecordsPerPage;

@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Agreements;
 using Tomada.Node.Chain;
 using Tomada.Node.Chargers;
 using Tomada.Node.Common;
@@ -8,27 +9,33 @@ using Tomada.Node.Control.Setup;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.DriverApp;
 using Tomada.Node.Evses;
+using Tomada.Node.Ocpi;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sessions;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
+using Tomada.Settlement.Invoices;
 
 namespace Tomada.Node.Control;
 
 /// <summary>
-/// The route that finds drivers, cards, EVSEs and payments. The text travels in the body, because
-/// it may be a name or a card's ID.
+/// The route that finds the company's records by a name or a number. The text travels in the body,
+/// because it may be a name or a card's ID.
 /// </summary>
 internal sealed class StaffSearch(
-    LedgerClient ledger, HistoryReader histories, DriverAppService app)
+    LedgerClient ledger, HistoryReader histories, DriverAppService app, EmspService emsp,
+    OcpiService ocpi, OutsideAccounts outside, AdjustmentAccounts adjustments, NodeStore store)
 {
     private const int Shown = SetupLimits.FoundMax;
 
     public static void Map(
         ControlRoutes routes, Func<StaffSearch> self, ChargerAdmission chargers) => routes.Post(
         new("/search", "searchRecords", StaffRole.Look,
-            "Find the company's drivers, cards, EVSEs and payments."),
+            "Find the company's drivers, cards, EVSEs, sessions, invoices and payments."),
         (StaffSearchRequest request, HttpContext context) => ChargerEndpoints.RunAsync(
             () => self().FindAsync(request.Text.Trim(), chargers, context)));
 
@@ -47,12 +54,17 @@ internal sealed class StaffSearch(
         FoundPaymentAnswer[] payments = await histories.ReadAsync(
             history => FindPayments(history, matches).Take(Shown + 1).ToArray(),
             context.RequestAborted);
+        SessionRowAnswer[] sessions = await histories.ReadAsync(
+            history => FindSessions(app.Records.In(history), text, maySeeIds),
+            context.RequestAborted);
         return await Database.RunLongAsync(() =>
         {
             bool hasMore = false;
+            sessions = First(sessions);
+            FoundDocumentAnswer[] documents = First(FindDocuments(text, matches));
             return new StaffSearchAnswer(
                 First(FindDrivers(matches)), First(FindCards(text, maySeeIds)),
-                First(FindEvses(chargers, matches)), First(payments), hasMore);
+                First(FindEvses(chargers, matches)), First(payments), hasMore, sessions, documents);
 
             T[] First<T>(IEnumerable<T> all)
             {
@@ -95,6 +107,32 @@ internal sealed class StaffSearch(
                 evse.Evse.ToString(), evse.Label, station, $"{at.Name}, {at.City}");
     }
 
+    private SessionRowAnswer[] FindSessions(SessionSources sources, string text, bool maySeeIds) =>
+    [
+        .. new SessionFinder(sources, Shown + 1)
+            .Find(text, ocpi.FindSessions(text, Shown + 1, byCard: maySeeIds))
+            .Select(new RetailRows(sources).Add),
+    ];
+
+    private FoundDocumentAnswer[] FindDocuments(string text, Func<string, bool> matches) =>
+    [
+        .. from each in new InvoiceArchive(store.DataDirectory).Search(text)
+           let invoice = each.Invoice
+           select new FoundDocumentAnswer(
+               invoice.Outside ? "PARTNER_INVOICE" : "INVOICE", invoice.Number, each.Period,
+               invoice.Buyer, invoice.Amounts.Total),
+        .. from debt in emsp.Bills.Read(rows => rows.Outside.ListDebts())
+           let reference = outside.ReferenceOf(debt)
+           where debt.ClosedAt is not null && matches($"{reference} {reference.Short}")
+           select new FoundDocumentAnswer(
+               "PARTNER_PAYMENT", $"{reference}", debt.Period, debt.Party.Value, debt.Total),
+        .. from each in adjustments.List()
+           where matches($"{each.Reference} {each.Reference.Short}")
+           select new FoundDocumentAnswer(
+               "ADJUSTMENT", $"{each.Reference}", each.Debt.Period,
+               each.Debt.Book.Partner.Value, each.Debt.Total),
+    ];
+
     private IEnumerable<FoundPaymentAnswer> FindPayments(
         HistoryView history, Func<string, bool> matches)
     {
@@ -108,10 +146,11 @@ internal sealed class StaffSearch(
             let partner = payment.From == ledger.Self ? payment.To : payment.From
             let amount = payment.Amount.ToString()
             let reference = PaymentReference
-                .Of(state.Network.ToString(), period.Number, payment.Number).ToString()
+                .Of(state.Network.ToString(), period.Number, payment.Number)
             where matches(
-                $"{reference} {partner} {state.Members.GetValueOrDefault(partner)?.Name} "
+                $"{reference} {reference.Short} {partner} "
+                + $"{state.Members.GetValueOrDefault(partner)?.Name} "
                 + $"{period.Month} {amount} {amount.Replace('.', ',')}")
-            select new FoundPaymentAnswer(period.Number, reference, payment);
+            select new FoundPaymentAnswer(period.Number, $"{reference}", payment);
     }
 }

@@ -230,6 +230,7 @@ internal sealed class BusinessServices : IAsyncDisposable
             ListSince = Emsp.Tariffs.ListSince,
             MayBeInvoiced = RestoredAt is { } at ? x => Emsp.Outside.MayBeInvoiced(x, at) : null,
             FindBalance = leg => Credits.FindBalance(ReadHistory(), leg),
+            FindOwed = session => OwnPayers.FindOwed(Emsp, session),
             Unlock = new GatewayUnlock(Store.DataDirectory).UnlockAsync,
         };
 

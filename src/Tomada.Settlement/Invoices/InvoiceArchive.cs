@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
@@ -25,6 +26,18 @@ public sealed class InvoiceArchive(string dataDirectory, string? records = null)
     /// <exception cref="UserException">The zip file is damaged.</exception>
     public bool HasRebate(int period, string buyer) => ReadIndex(period)?.Items.Any(x =>
         x is { Rebate: true, Adjustment: null, IssuedOn: not null } && x.Buyer == buyer) == true;
+
+    /// <summary>Finds the issued documents whose number starts with a text. That must reach the
+    /// period, which is the number's third part.</summary>
+    /// <exception cref="UserException">The zip file is damaged.</exception>
+    public IEnumerable<(int Period, InvoiceAnswer Invoice)> Search(string text) =>
+        int.TryParse(
+            text.Split('-').ElementAtOrDefault(2), CultureInfo.InvariantCulture, out int period)
+            ? from each in ReadIndex(period)?.Items ?? []
+              where each.IssuedOn is not null
+                  && each.Number.StartsWith(text, StringComparison.OrdinalIgnoreCase)
+              select (period, each)
+            : [];
 
     /// <summary>Creates the temporary storage for the annexes of drafts.</summary>
     internal Spool CreateSpool() => new(dataDirectory);

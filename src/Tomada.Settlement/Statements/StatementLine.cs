@@ -82,6 +82,9 @@ public sealed record StatementLine(
     /// <summary>The period that netted the line; null while that period is open.</summary>
     public int? Period { get; init; }
 
+    /// <summary>For a roaming partner, the ID of the OCPI CDR that it got for the line.</summary>
+    public string? CdrId { get; init; }
+
     /// <summary>The number of claims: more than 1 only for a sum of similar lines.</summary>
     public int Count { get; init; } = 1;
 

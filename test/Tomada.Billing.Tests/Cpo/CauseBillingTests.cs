@@ -1,5 +1,7 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
 namespace Tomada.Billing.Tests.Cpo;
@@ -70,6 +72,55 @@ public sealed class CauseBillingTests : IAsyncDisposable
 
         Assert.Equal(HoldCode.OverlapsSession, second.MainCause);
         Assert.Equal(0, _world.Ledger.State.Cdrs.Values.Single().Total.Amount);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task Every_proposal_is_billed_as_shown_alone_or_by_its_cause(int seed)
+    {
+        Random random = new(seed);
+        SessionReview review = _world.Cpo.Review;
+        for (int round = 0; round < 16; round++)
+        {
+            int kind = round % 4;
+            CpoSession held = await _world.FinishAsync(await SpoilAsync(kind, random));
+            if (review.Propose(held) is not { } proposal)
+            {
+                Assert.True(kind == 3, $"No proposal for: {held.Review}");
+                Assert.NotNull(await BillAsync(held.Report, held.MainCause!.Value));
+                continue;
+            }
+
+            ReviewResult result = await (random.Next(2) == 0
+                ? review.BillAsync(held.Id, null, null, null, null, held.MainCause)
+                : review.BillAsync(
+                    held.Id, proposal.EnergyWh, held.Total.At, null, new(Amount: proposal.Amount)));
+            Assert.Null(result.Why);
+            CpoSession billed = await _world.UntilAsync(held.Report, x => !x.IsOpen);
+            Assert.Equal(CpoState.Billed, billed.State);
+            Cdr cdr = _world.Ledger.State.Cdrs[billed.Cdr!.Value];
+            Assert.Equal(proposal.EnergyWh, cdr.EnergyWh);
+            Assert.InRange(
+                cdr.Total.Amount, proposal.Owed!.Amount.Amount, proposal.Owed.Uncapped.Amount);
+        }
+    }
+
+    /// <summary>Returns a report with impossible, falling or doubtful energy, or without a payer.
+    /// </summary>
+    private async Task<ReportRequest> SpoilAsync(int kind, Random random)
+    {
+        ReportRequest report = kind == 3 ? _world.Begin(null) : await _world.BeginAsync();
+        int minutes = random.Next(3, 10);
+        long energyWh = kind == 0 ? random.Next(50_000, 90_000) : random.Next(500, 2_000);
+        report = _world.Charge(report, minutes, energyWh);
+        return kind switch
+        {
+            1 => _world.Charge(report, 1, energyWh - random.Next(1, 300)),
+            2 => report with { Doubt = new("the meter jumped", energyWh - 100) },
+            _ => report,
+        };
     }
 
     private async Task<string?> BillAsync(ReportRequest report, HoldCode cause) =>

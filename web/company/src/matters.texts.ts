@@ -19,7 +19,14 @@ export const t = texts({
   'check.session-held': [
     'The time to bill a held session ends soon', 'O prazo para cobrar uma sessão retida termina em breve',
   ],
-  'do.reviewSessions': ['Sessions are waiting for your review', 'Há sessões aguardando sua revisão'],
+  'do.reviewSessions': [
+    '{n|# session is|# sessions are} waiting for your review',
+    '{n|# sessão aguarda|# sessões aguardam} sua revisão',
+  ],
+  'do.reviewSessions.worth': [
+    '{n|# session is|# sessions are} waiting for your review. About {amount} is not billed',
+    '{n|# sessão aguarda|# sessões aguardam} sua revisão. Falta faturar cerca de {amount}',
+  ],
   other: ['{message}', 'Em inglês: {message}'],
   backendOffline: ['Your OCPI backend {name} is offline', 'Seu backend OCPI {name} está offline'],
   backendProblems: [

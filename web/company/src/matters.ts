@@ -31,12 +31,13 @@ export function isCandidate({ phase, self, members, parties }: Facts['network'])
 }
 
 function ofProblem(problem: Problem): Matter {
-  const { code, subject, severity, message, link, action, partner, amount, deadline } = problem;
-  const text = action ? `do.${action}` : `check.${code}`;
+  const { code, subject, severity, message, link, action, partner, amount, deadline, count } = problem;
+  const plain = action ? `do.${action}` : `check.${code}`;
+  const text = amount && t.has(`${plain}.worth`) ? `${plain}.worth` : plain;
   return {
     tone: severity === 'critical' || urgent.includes(action ?? '') ? 'bad' : 'wait',
     text: t.has(text) ? text : 'other',
-    values: { company: partner ?? subject, message },
+    values: { company: partner ?? subject, message, ...(count ? { n: count } : {}) },
     at: link ? new URL(link).hash : '#/settings/health',
     ...(amount ? { money: amount } : {}),
     ...(deadline ? { until: deadline } : {}),

@@ -28,6 +28,19 @@ describe('what needs somebody', () => {
     ]);
   });
 
+  test('is the number of held sessions, with their amount if they have one', () => {
+    const amount = { amount: 5, currency: 'BRL' };
+    const held = {
+      code: 'session-held', severity: 'notice', subject: '', message: '', since: past,
+      action: 'reviewSessions', count: 15,
+    };
+    const health = [{ ...held, amount }, { ...held, subject: 'other' }];
+    expect(mattersOf({ ...calm, status: { ...calm.status, health } })).toMatchObject([
+      { text: 'do.reviewSessions.worth', values: { n: 15 }, money: amount },
+      { text: 'do.reviewSessions', values: { n: 15 } },
+    ]);
+  });
+
   test('is each task of the node, once, by urgency and then by deadline', () => {
     const amount = { amount: 5, currency: 'BRL' };
     const task = (action: string, subject: string, deadline: string) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { HttpError } from '../../shared/http';
-import { forEachSession } from '../src/sessions/decisions';
+import { forEachSession, mayBillAll } from '../src/sessions/decisions';
 import { loadReviews, type CpoSession, type ReviewPage } from '../src/sessions/history';
 
 const sessions = (...ids: string[]) => ids.map((id) => ({ id }) as CpoSession);
@@ -12,6 +12,15 @@ test('the review list keeps its order, and lists a session that moved to the nex
 
   expect(await loadReviews(read, 5)).toEqual({ items: sessions('a', 'b', 'c'), before: null });
   expect(await loadReviews(read, 1)).toEqual({ items: sessions('a', 'b'), before: 2 });
+});
+
+test('a cause can be billed only if one of its sessions may have a proposal', () => {
+  const held = (code: string, proposal?: object) => ({ hold: { causes: [{ code }], proposal } }) as CpoSession;
+  const rows = [held('no-payer'), held('impossible-energy'), held('impossible-energy', {})];
+
+  expect(mayBillAll(rows, 'no-payer', 1)).toBe(false);
+  expect(mayBillAll(rows, 'no-payer', 2)).toBe(true);
+  expect(mayBillAll(rows, 'impossible-energy', 2)).toBe(true);
 });
 
 test('a decision goes on after a rejected session, and stops after another failure', async () => {

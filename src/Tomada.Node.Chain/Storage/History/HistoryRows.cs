@@ -155,6 +155,15 @@ internal static class HistoryRows
             row => row.GetInt64(0),
             id.Digest.ToArray()).FirstOrDefault();
 
+    /// <summary>Finds the trips whose IDs share their first 16 hexadecimal digits, or fewer, with a
+    /// prefix.</summary>
+    public static List<TripId> FindTrips(SqliteConnection connection, string prefix, int max) =>
+        connection.Select(
+            "SELECT id FROM trips WHERE substr(id, 1, 8) BETWEEN ?1 AND ?2 LIMIT ?3",
+            row => new TripId(new Digest(row.Blob(0))),
+            Convert.FromHexString(prefix.PadRight(16, '0')[..16]),
+            Convert.FromHexString(prefix.PadRight(16, 'f')[..16]), max);
+
     /// <summary>How often a company answered.</summary>
     public static AnswerCounts ReadAnswers(SqliteConnection connection, CompanyId company) =>
         connection.Select(

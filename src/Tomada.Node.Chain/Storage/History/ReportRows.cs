@@ -51,6 +51,12 @@ internal static class ReportRows
             """,
             Read, session.ToString(), below).SingleOrDefault();
 
+    /// <summary>Reads the reports whose session's ID starts with hexadecimal digits.</summary>
+    public static List<ReportPlace> Find(SqliteConnection connection, string prefix, int max) =>
+        connection.Select(
+            "SELECT * FROM reports WHERE session >= ?1 AND session < ?2 LIMIT ?3",
+            Read, prefix, prefix + "g", max);
+
     private static ReportPlace Read(SqliteDataReader row)
     {
         (long index, string session) = (row.GetInt64(0), row.GetString(1));

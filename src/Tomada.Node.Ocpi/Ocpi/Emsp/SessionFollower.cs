@@ -64,6 +64,12 @@ internal sealed class SessionFollower(
         List<(long Change, LegId Leg)> changed = emsp.Backends.ChangedAfter(cursor, Most);
         if (changed.Count + due.Count == 0)
         {
+            if (context.Database.Read(SessionTables.LacksKeys))
+            {
+                await context.Database.WriteAsync(db => SessionTables.AddKeys(db, Most));
+                return null;
+            }
+
             return TimeSpan.FromMilliseconds(
                 Math.Min(next - now, OcpiLimits.RetryMax.TotalMilliseconds));
         }

@@ -23,6 +23,8 @@ internal sealed class SessionJson(
     FeedDirectory directory, LedgerState state, OcpiConnection connection, DriverSession session,
     DateTimeOffset now, Digest? plan)
 {
+    public const string CreditSuffix = "-C";
+
     private const int PlainDataCharsMax = 5_000;
 
     private BackendUse Use => session.Backend!;
@@ -38,7 +40,7 @@ internal sealed class SessionJson(
     {
         JsonObject credit = (JsonObject)original.Body.DeepClone();
         OcpiFields cost = new OcpiFields(original.Body).Object("total_cost");
-        credit["id"] = original.Id + "-C";
+        credit["id"] = original.Id + CreditSuffix;
         credit["credit"] = true;
         credit["credit_reference_id"] = original.Id;
         credit["total_cost"] = new JsonObject
@@ -106,7 +108,7 @@ internal sealed class SessionJson(
         return json;
     }
 
-    private static decimal Amount(Money money) =>
+    public static decimal Amount(Money money) =>
         money.Amount * new decimal(1, 0, 0, false, (byte)money.Currency.Exponent);
 
     private static JsonObject Price(OwedCharge charge, Money owed) => new()

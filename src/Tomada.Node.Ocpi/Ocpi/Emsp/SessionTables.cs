@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
@@ -61,6 +62,15 @@ internal static class SessionTables
         CREATE INDEX emsp_cdrs_party ON emsp_cdrs (party, connection, updated_at, cpo, is_credit)
             WHERE party IS NOT NULL;
         """,
+        """
+        -- The keys by which staff search. They come from use, and card is null until they are set.
+        ALTER TABLE emsp_sessions ADD COLUMN card TEXT;
+        ALTER TABLE emsp_sessions ADD COLUMN contract TEXT;
+        ALTER TABLE emsp_sessions ADD COLUMN reference TEXT COLLATE NOCASE;
+        CREATE INDEX emsp_sessions_card ON emsp_sessions (card);
+        CREATE INDEX emsp_sessions_contract ON emsp_sessions (contract);
+        CREATE INDEX emsp_sessions_reference ON emsp_sessions (reference);
+        """,
     ]);
 
     public static JsonObject Parse(byte[] body) =>
@@ -77,6 +87,43 @@ internal static class SessionTables
     public static LegId? FindLeg(SqliteConnection db, string connection, string id) => db.Select(
         "SELECT leg FROM emsp_sessions WHERE id = ?1 AND connection = ?2",
         row => (LegId?)LegId.Parse(row.GetString(0)), id, connection).SingleOrDefault();
+
+    /// <summary>Finds sessions by their ID, a CDR's ID or an authorization reference, the newest
+    /// first. A card or a contract counts only if it is asked for, because its ID is a secret.
+    /// </summary>
+    public static List<LegId> Search(SqliteConnection db, string text, bool byCard, int limit) =>
+        db.Select(
+            """
+            SELECT leg FROM emsp_sessions WHERE body IS NOT NULL AND number IN (
+                SELECT number FROM emsp_sessions
+                WHERE id = ?1 OR reference = ?1 OR card = ?2 OR contract = ?2
+                    OR leg = (SELECT leg FROM emsp_cdrs WHERE id = ?1))
+            ORDER BY number DESC LIMIT ?3
+            """,
+            row => LegId.Parse(row.GetString(0)),
+            OutgoingIds.RestoreCase(text),
+            CardTables.OrNull(byCard ? CardId.Normalize(text) : null), limit);
+
+    /// <summary>Finds the ID of the CDR, or of its credit, that an invoice line stands for.
+    /// </summary>
+    /// <param name="db">The database.</param>
+    /// <param name="leg">The session.</param>
+    /// <param name="total">The sale's amount.</param>
+    /// <param name="closedAtMs">When the sale's month was closed. The same amount can come again
+    /// after a later correction.</param>
+    /// <param name="isCredit">Whether the line credits the sale.</param>
+    public static string? FindCdrId(
+        SqliteConnection db, LegId leg, Money total, long closedAtMs, bool isCredit)
+    {
+        List<(string Id, bool IsEarlier, byte[] Body)> cdrs = db.Select(
+            "SELECT id, updated_at <= ?2, body FROM emsp_cdrs WHERE leg = ?1 ORDER BY number",
+            row => (row.GetString(0), row.GetBoolean(1), row.Blob(2)), $"{leg}", closedAtMs);
+        var same = cdrs.Count == 1 ? cdrs : cdrs.FindAll(each =>
+            new OcpiFields(Parse(each.Body)).Object("total_cost").Number("incl_vat")
+                == SessionJson.Amount(total));
+        string? id = same.FindLast(each => each.IsEarlier).Id ?? same.FirstOrDefault().Id;
+        return isCredit ? cdrs.Find(each => each.Id == id + SessionJson.CreditSuffix).Id : id;
+    }
 
     /// <summary>Finds the token of the latest session that any backend started at an EVSE.
     /// </summary>
@@ -101,17 +148,33 @@ internal static class SessionTables
         EvseId evse = session.Describe()?.Evse ?? session.Evses[0];
         db.Execute(
             """
-            INSERT INTO emsp_sessions VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
-            ON CONFLICT (leg) DO UPDATE SET (use, evse, started_at, body, updated_at, due, party) =
-                (?5, ?6, ?7, ?8, ?9, ?10, ?11)
+            INSERT INTO emsp_sessions
+            VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14)
+            ON CONFLICT (leg) DO UPDATE
+            SET (use, evse, started_at, body, updated_at, due, party, card, contract, reference) =
+                (?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14)
             """,
             session.Leg.ToString(), row.Use.Connection, session.Owner.Value,
             SessionJson.IdOf(session), BackendUse.Codec.Encode(row.Use), evse.ToString(),
             CardTables.OrNull(session.Describe()?.StartedAt.UnixMs),
             CardTables.OrNull(row.Body is null ? null : Pack(row.Body)),
             row.UpdatedAt.ToUnixTimeMilliseconds(), due.ToUnixTimeMilliseconds(),
-            CardTables.OrNull(row.Use.Payer?.Value));
+            CardTables.OrNull(row.Use.Payer?.Value), KeyOf(row.Use.Uid), KeyOf(row.Use.ContractId),
+            CardTables.OrNull(row.Use.Reference));
     }
+
+    /// <summary>Returns whether an earlier release has left sessions without search keys.</summary>
+    public static bool LacksKeys(SqliteConnection db) =>
+        db.Number("SELECT EXISTS (SELECT 1 FROM emsp_sessions WHERE card IS NULL)") == 1;
+
+    /// <summary>Adds the search keys of some of those sessions.</summary>
+    public static void AddKeys(SqliteConnection db, int limit) => db.Select(
+        "SELECT number, use FROM emsp_sessions WHERE card IS NULL LIMIT ?1",
+        row => (Number: row.GetInt64(0), Use: BackendUse.Codec.Decode(row.Blob(1))), limit)
+        .ForEach(each => db.Execute(
+            "UPDATE emsp_sessions SET (card, contract, reference) = (?2, ?3, ?4) WHERE number = ?1",
+            each.Number, KeyOf(each.Use.Uid), KeyOf(each.Use.ContractId),
+            CardTables.OrNull(each.Use.Reference)));
 
     public static void Add(
         SqliteConnection db, DriverSession session, IssuedCdr cdr, DateTimeOffset now) =>
@@ -130,6 +193,8 @@ internal static class SessionTables
         db.Execute("DELETE FROM emsp_cdrs WHERE leg = ?1", leg.ToString());
         db.Execute("DELETE FROM emsp_sessions WHERE leg = ?1", leg.ToString());
     }
+
+    private static string KeyOf(string id) => CardId.Normalize(id) ?? "";
 
     private static byte[] Pack(JsonObject body) => PackedBlob.Pack(OcpiJson.ToBytes(body));
 }

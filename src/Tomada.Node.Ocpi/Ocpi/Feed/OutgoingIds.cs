@@ -28,6 +28,13 @@ internal static class OutgoingIds
     public static string Of(CompanyId cpo, string key) =>
         $"{cpo.CountryCode}{cpo.PartyId}_{Hash(key)}";
 
+    /// <summary>Gives a hashed ID the case in which it was sent, because OCPI ignores case.
+    /// </summary>
+    public static string RestoreCase(string id) => string.Concat(id.Select((each, at) =>
+        at is >= PrefixChars and < PrefixChars + RestChars
+            ? char.ToLowerInvariant(each)
+            : char.ToUpperInvariant(each)));
+
     public static string Connector(int number) => number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Returns the number of a connector ID; null if it is not one of ours.</summary>

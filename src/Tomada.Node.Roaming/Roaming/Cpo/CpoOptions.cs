@@ -1,3 +1,4 @@
+using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
@@ -28,6 +29,9 @@ internal sealed record CpoOptions
     /// <summary>Returns what is left of a fee after the credits in the history, including those
     /// outside the ledger. It returns null if the history lacks the fee.</summary>
     public required Func<LegId, Money?> FindBalance { get; init; }
+
+    /// <summary>Returns what the payer of a session off the ledger owes, or null.</summary>
+    public required Func<CpoSession, OwedAnswer?> FindOwed { get; init; }
 
     /// <summary>Unlocks a connector at the OCPP gateway. It returns null for other EVSEs.</summary>
     public required Func<UnlockCall, CancellationToken, Task<OrderResult?>> Unlock { get; init; }

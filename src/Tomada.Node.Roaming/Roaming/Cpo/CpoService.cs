@@ -59,7 +59,7 @@ internal sealed class CpoService
             id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers,
             LateHolders);
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
-        Review = new SessionReview(ledger, _book, pricing, cards, checks, _billing);
+        Review = new(ledger, _book, pricing, cards, checks, _billing, options.FindOwed);
         calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));
         calls.Handle(
             RoamingCalls.Start,

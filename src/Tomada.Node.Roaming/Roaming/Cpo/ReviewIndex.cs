@@ -74,7 +74,7 @@ internal sealed class ReviewIndex(HandlerLedger ledger)
         {
             Duty = new(
                 "reviewSessions", "sessions?show=review", null,
-                all.Amounts is [var only] ? only : null, all.Deadline),
+                all.Amounts is [var only] ? only : null, all.Deadline, all.Count),
         };
         foreach (HealthFinding each in ListOfFormerMembers(items.Values))
         {

@@ -1,3 +1,4 @@
+using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -14,16 +15,18 @@ internal sealed record ReviewResult(CpoSession Session, string? Why, string? Por
 
 /// <summary>What staff change in a session, apart from its end and energy.</summary>
 /// <param name="Start">The start.</param>
-/// <param name="Amount">The amount. It cannot exceed what the tariff gives.</param>
+/// <param name="Amount">The list amount. It cannot exceed what the tariff gives.</param>
 /// <param name="Payer">The eMSP whose staff are asked to accept the session.</param>
 /// <param name="Card">The card that was used. Its eMSP is asked.</param>
+/// <param name="Owed">What the payer shall owe, in place of the list amount.</param>
 internal sealed record BillChanges(
-    Timestamp? Start = null, Money? Amount = null, CompanyId? Payer = null, string? Card = null);
+    Timestamp? Start = null, Money? Amount = null, CompanyId? Payer = null, string? Card = null,
+    Money? Owed = null);
 
 /// <summary>Carries out what staff decide about a session.</summary>
 internal sealed class SessionReview(
     HandlerLedger ledger, SessionBook book, SessionPricing pricing, ICards cards,
-    VoucherChecks checks, SessionBilling billing)
+    VoucherChecks checks, SessionBilling billing, Func<CpoSession, OwedAnswer?> findOwnOwed)
 {
     private readonly RequestWriter _requests = new(ledger, book, pricing, cards, checks);
 
@@ -47,6 +50,43 @@ internal sealed class SessionReview(
         Money price = ReportPricing.Price(
             pricing.TariffOf(offer), session.TimeZone, SessionCosts.PeriodsOf(session));
         return price.Amount > session.Cost?.Amount ? price : null;
+    }
+
+    /// <summary>Returns what the real payer owes for a session with these values. Returns null
+    /// without a payer, and if a plan may still be applied to it.</summary>
+    public OwedAnswer? FindOwed(CpoSession session)
+    {
+        if ((session.Request?.Home ?? session.Home) is not { } home
+            || (session.Request?.Amount ?? session.CappedCost) is not { } capped)
+        {
+            return null;
+        }
+
+        if (home == ledger.Self)
+        {
+            return session is { Request: null, Leg: null } ? findOwnOwed(session) : null;
+        }
+
+        return new(home.Value, Owe(capped), Owe(session.Request?.Amount ?? session.Cost!.Value));
+
+        Money Owe(Money list) =>
+            CorrectionPolicy.OwedByMember(ledger.State(), session, pricing, list);
+    }
+
+    /// <summary>Returns the values with which billing its cause would bill a session, or null.
+    /// They come from that decision itself, so it accepts them.</summary>
+    public BillProposalAnswer? Propose(CpoSession session)
+    {
+        if (session.MainCause is not { } cause || SessionHold.ProposeAmount(session) is null)
+        {
+            return null;
+        }
+
+        return Preview(session, null, null, null, cause) is { Why: null, Session: var billed }
+            ? new(
+                billed.Total.EnergyWh, billed.Corrected!.Amount, billed.CappedCost!.Value,
+                FindOwed(billed))
+            : null;
     }
 
     /// <summary>Bills a session. If it has a CDR, that is replaced.</summary>
@@ -92,11 +132,17 @@ internal sealed class SessionReview(
                 "Ainda há uma dúvida sobre a sessão. Decida-a separadamente.");
         }
 
+        // An eMSP that is asked can accept all the reported energy.
+        if (changes is { Payer: null, Card: null })
+        {
+            energyWh ??= CorrectionPolicy.ProposeEnergy(ledger.State(), session, end);
+        }
+
         Money? proposed = SessionHold.ProposeAmount(session);
         proposed = proposed == session.CappedCost ? session.Cost : proposed;
         ReviewResult result = Bill(session, energyWh, end, changes);
         return result.Why is null && result.Session.Cost?.Amount > proposed?.Amount
-            ? Bill(session, energyWh, end, changes with { Amount = proposed })
+            ? Bill(session, energyWh, end, changes with { Amount = proposed, Owed = null })
             : result;
     }
 
@@ -226,6 +272,14 @@ internal sealed class SessionReview(
         }
 
         billed = pricing.Limit(state, ledger.Self, billed);
+        if (changes.Owed is { } owed)
+        {
+            (Money list, Objection? why) = FindListAmount(state, billed, owed);
+            return why is null
+                ? Bill(session, energyWh, end, changes with { Amount = list, Owed = null })
+                : Rejected(session, why);
+        }
+
         if (changes is not { Payer: null, Card: null })
         {
             (CpoSession? asking, Objection? why) =
@@ -237,6 +291,30 @@ internal sealed class SessionReview(
         Objection? objection = CorrectionPolicy.CheckCovered(state, billed)
             ?? CorrectionPolicy.CheckPrice(state, billed, energyWh is not null, changes.Amount);
         return objection is null ? Report(state, session, billed) : Rejected(session, objection);
+    }
+
+    private (Money List, Objection? Why) FindListAmount(
+        LedgerState state, CpoSession billed, Money owed)
+    {
+        if (CorrectionPolicy.CheckCovered(state, billed) is { } uncovered)
+        {
+            return (owed, uncovered);
+        }
+
+        CpoSession full = PriceAt(owed with { Amount = Money.AmountMax });
+        if (FindOwed(full) is null)
+        {
+            return (owed, new(
+                "its payer's price is not known yet. Give the list amount instead",
+                "O preço do pagador ainda não é conhecido. Informe o valor de tabela."));
+        }
+
+        // The cap can still rise, and the payer must not owe more than the typed amount then.
+        return CorrectionPolicy.FindListAmount(
+            owed, full.Cost!.Value, list => FindOwed(PriceAt(list))!.Uncapped);
+
+        CpoSession PriceAt(Money list) => CorrectionPolicy.Price(
+            billed with { Correction = new(billed.Correction!.Start, list) }, list, pricing);
     }
 
     private ReviewResult Report(LedgerState state, CpoSession session, CpoSession billed)

@@ -144,6 +144,10 @@ internal sealed partial class EmspService : IAsyncDisposable
     /// <summary>Finds a session by its leg or by its voucher's leg.</summary>
     public DriverSession? Find(LegId leg) => _store.Read(rows => rows.Find(leg));
 
+    /// <inheritdoc cref="SessionRows.FindLegs"/>
+    public List<LegId> FindLegs(string prefix, int limit) =>
+        _store.Read(rows => rows.FindLegs(prefix, limit));
+
     /// <summary>Finds one of a driver's latest ad hoc sessions, started or not.</summary>
     public DriverSession? Find(string driver, Digest authorization) => _store.Read(rows => rows
         .OpenOfDriver(driver, _ledger.Now())

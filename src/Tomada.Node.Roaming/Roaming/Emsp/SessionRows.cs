@@ -64,6 +64,11 @@ internal sealed class SessionRows(
     public DriverSession? Find(LegId leg) =>
         connection.Select(Select + " WHERE leg = ?1", Read, leg.ToString()).SingleOrDefault();
 
+    /// <summary>Finds the legs whose ID starts with hexadecimal digits.</summary>
+    public List<LegId> FindLegs(string prefix, int limit) => connection.Select(
+        "SELECT leg FROM sessions WHERE leg >= ?1 AND leg < ?2 LIMIT ?3",
+        row => LegId.Parse(row.GetString(0)), prefix, prefix + "g", limit);
+
     public DriverSession? FindRequest(string driver, string request) => connection.Select(
         Select + " INDEXED BY sessions_request WHERE request = ?1 AND driver = ?2 "
             + "ORDER BY number DESC LIMIT 1",

@@ -1,5 +1,7 @@
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Node.Sessions;
+using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 
@@ -132,6 +134,82 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         Assert.Equal(statement, await _world.ControlAsync($"statements/{month.Number}/file"));
         LegId leg = Own.Cpo.Store.FindLatest(PartnerWorld.Evse)!.Voucher!.Leg;
         Assert.Null(Own.Emsp.Bills.Read(rows => rows.FindLast(leg)));
+    }
+
+    [Fact]
+    public async Task Each_number_that_a_partner_has_leads_to_its_session_or_invoice()
+    {
+        ScriptedHub hub = await StartAsync();
+        await File.WriteAllTextAsync(
+            Path.Combine(Own.DataDirectory, "accounts.json"), Accounts, Stop);
+        await AssignPlansAsync(hub);
+        await _world.SetAsync(new(hub.Name, [Abc, Xyz], Enabled: true));
+        BillMonth month = BillMonth.Of(Own.State, Own.Ledger.Now()).Plus(1);
+        await InvoiceAsync(month.Plus(-1));
+        hub.Decisions[Unlisted] = (Abc, "ALLOWED");
+        await _world.ChargeAsync(hub, XyzCard, 100);
+        JsonNode first = (await _world.ChargeAsync(hub, Unlisted, 100)).Body!;
+        CpoSession session = Own.Cpo.Store.FindLatest(PartnerWorld.Evse)!;
+        await _world.WaitForDebtAsync(Abc, 330);
+        await InvoiceAsync(month);
+        await Own.Control.BillSessionAsync($"{session.Id}", new(Owed: Brl(150)), Stop);
+        JsonNode second = (await hub.WaitForAsync(
+            "cdrs", each => each.Body is JsonObject && Cost(each).Item2 == 1.5m)).Body!;
+        await _world.WaitForDebtAsync(Abc, 150);
+        await InvoiceAsync(month.Plus(1));
+
+        // An earlier release stored no search keys. They are added after the next session.
+        await Own.Context.Database.WriteAsync(db => db.Execute(
+            "UPDATE emsp_sessions SET (card, contract, reference) = (NULL, NULL, NULL)"));
+        await _world.ChargeAsync(hub, XyzCard, 110);
+        await Eventually.UntilAsync(async () => (await SearchAsync(Unlisted)).Sessions!.Length > 0);
+
+        string[] cdrs = [first.Text("id")!, $"{first.Text("id")}-C", second.Text("id")!];
+        string[] ids = [.. cdrs, first.Text("session_id")!, first.Text("authorization_reference")!];
+        string[] receipts = [$"{session.Id}"[..8], $"{session.Voucher!.Leg}"[..8]];
+        foreach (string id in ids)
+        {
+            string shown = (await Own.Control.CpoSessionAsync(id.ToLowerInvariant(), Stop)).Id;
+            Assert.Equal($"{session.Id}", shown);
+        }
+
+        foreach (string text in ids.Concat(receipts))
+        {
+            SessionHistoryAnswer list =
+                await _world.ReadAsync<SessionHistoryAnswer>($"session-history?text={text}");
+            Assert.Equal($"{session.Id}", Assert.Single(list.Items).Id);
+        }
+
+        string contract = first["cdr_token"].Text("contract_id")!;
+        foreach (string text in ids.Concat(receipts).Append(Unlisted).Append(contract))
+        {
+            Assert.Equal($"{session.Id}", Assert.Single((await SearchAsync(text)).Sessions!).Id);
+        }
+
+        // The list is open to every role, so it must not confirm a card's ID.
+        Assert.DoesNotContain(
+            $"{session.Id}", await _world.ControlAsync($"session-history?text={Unlisted}"));
+        Assert.Equal([$"100 {cdrs[0]}"], await ReadAnnexAsync(month));
+        Assert.Equal([$"-100 {cdrs[1]}", $"100 {cdrs[2]}"], await ReadAnnexAsync(month.Plus(1)));
+        string reference = (await _world.ReadAsync<OutsideAnswer>("outside")).Payments[0].Reference;
+        Assert.Equal(reference, Assert.Single((await SearchAsync(reference)).Documents!).Number);
+
+        Task<StaffSearchAnswer> SearchAsync(string text) =>
+            _world.ReadAsync<StaffSearchAnswer>("search", $$"""{"text":"{{text}}"}""");
+
+        async Task<IEnumerable<string>> ReadAnnexAsync(BillMonth of)
+        {
+            InvoiceAnswer invoice =
+                (await _world.ReadAsync<InvoiceListAnswer>($"invoices/{of.Number}")).Items
+                .Single(each => each.Buyer == "fr-abc");
+            Assert.Equal(
+                new("PARTNER_INVOICE", invoice.Number, of.Number, "fr-abc", invoice.Amounts.Total),
+                Assert.Single((await SearchAsync(invoice.Number.ToLowerInvariant())).Documents!));
+            string annex =
+                await _world.ControlAsync($"invoices/{of.Number}/file?name={invoice.Files.Annex}");
+            return annex.TrimEnd().Split("\r\n").Skip(1).Select(each => each.Split(','))
+                .Select(row => $"{row[4]} {row[^1]}");
+        }
     }
 
     [Fact]

@@ -185,7 +185,12 @@ internal sealed class ScriptedHub : IAsyncDisposable
             [.. _listed.Select(x => x.Party).Distinct().Select(x => ClientInfo(x, "CONNECTED"))]),
         ["tokens"] => new JsonArray([.. _listed.Select(each => Token(each.Party, each.Uid))]),
         ["tokens", var uid, "authorize"] when Decisions.TryGetValue(uid, out var known) =>
-            new JsonObject { ["allowed"] = known.Allowed, ["token"] = Token(known.Party, uid) },
+            new JsonObject
+            {
+                ["allowed"] = known.Allowed,
+                ["token"] = Token(known.Party, uid),
+                ["authorization_reference"] = $"Ref-{Guid.NewGuid():N}",
+            },
         _ => null,
     };
 }

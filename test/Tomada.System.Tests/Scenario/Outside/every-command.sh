@@ -156,6 +156,7 @@ sessions() {
   ok 'ana' tomada session drivers --csv "${b[@]}"
   ok 'id,corrects,bookedAt' tomada session export "${b[@]}"
   ok 'Would bill' tomada session bill "$session" --energy-wh 1000 --dry-run "${a[@]}"
+  ok 'Would bill 0.01 ' tomada session bill "$session" --owed 0.01 --dry-run "${a[@]}"
   ok 'No session needs review' tomada session write-off --cause no-payer --yes "${a[@]}"
   ok 'Energy 1.0 kWh' tomada session bill "$session" --energy-wh 1000 "${a[@]}"
   ok 'Note test' tomada session write-off "$session" --note test "${a[@]}"

@@ -65,6 +65,24 @@ public sealed class SessionHistoryTests : IDisposable
     }
 
     [Fact]
+    public void Each_row_is_found_by_the_start_of_its_ID_but_only_by_its_two_companies()
+    {
+        HistoryView history = Index(s_chain);
+        CompanyId[] members = [.. history.State.Members.Keys];
+        SessionRowAnswer[] rows =
+            [.. members.SelectMany(each => ReadAll(new(history, each), new SessionQuery()))];
+        Assert.NotEmpty(rows);
+        foreach ((SessionRowAnswer row, CompanyId self) in
+            from row in rows from self in members select (row, self))
+        {
+            SessionFinder finder = new(new SessionSources(history, self), max: 20);
+            bool isParty = row.Emsp == self.Value || row.Cpo == self.Value;
+            string[] texts = [row.Id, row.Id[..8].ToUpperInvariant(), row.Id[..11]];
+            Assert.All(texts, text => Assert.Equal(isParty, finder.Find(text, []).Contains(row)));
+        }
+    }
+
+    [Fact]
     public void Only_own_drivers_are_named_and_a_name_cannot_become_a_formula()
     {
         Cdr cdr = OwedByLedger().First(each => each.Cdr.Home != each.Cdr.Owner).Cdr;

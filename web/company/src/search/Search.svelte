@@ -7,14 +7,15 @@
   import { t as ui } from '../../../shared/ui/texts';
   import type { Facts } from '../answers';
   import { t as driverText } from '../drivers/drivers.texts';
+  import { sessionLink } from '../sessions/history';
   import { nameOf, type Schemas } from '../setup/api';
-  import { cash, control, named } from '../world';
+  import { cash, control, named, when } from '../world';
   import { t } from './search.texts';
 
   const { facts }: { facts: Facts } = $props();
 
   const typingMs = 200;
-  const kinds = ['drivers', 'cards', 'evses', 'payments'] as const;
+  const kinds = ['drivers', 'cards', 'evses', 'sessions', 'documents', 'payments'] as const;
 
   /** It may be a card's ID, so it stays out of the address and the browser's history. */
   let typed = $state('');
@@ -26,7 +27,12 @@
 
   const isOpen = (reference: string) => facts.accounts?.open.some((each) => each.reference === reference);
 
-  const describe = $derived(({ drivers, cards, evses, payments }: Schemas['StaffSearch']) => ({
+  const pageOf = ({ kind, period }: Schemas['FoundDocument']) => ({
+    PARTNER_INVOICE: link(['finance', 'partners', 'invoices'], { month: String(period) }),
+    PARTNER_PAYMENT: link(['finance', 'partners', 'payments']),
+  })[kind] ?? link(['finance', 'periods', period]);
+
+  const describe = $derived(({ drivers, cards, evses, sessions, documents, payments }: Schemas['StaffSearch']) => ({
     drivers: drivers.map(({ id, name }) => ({ href: link(['drivers', id]), name: name ?? id, detail: id })),
     cards: cards.map(({ number, id, label, status }) => ({
       href: link(['cards', number]),
@@ -37,6 +43,16 @@
       href: link(['chargers', id]),
       name: label ?? nameOf(id),
       detail: station === null ? location : `${$t('station', { name: station })} · ${location}`,
+    })),
+    sessions: (sessions ?? []).map(({ id, startedAt, evse, location }) => ({
+      href: sessionLink(id),
+      name: $when(startedAt, 'minute'),
+      detail: `${id.slice(0, 8)} · ${location ?? nameOf(evse)}`,
+    })),
+    documents: (documents ?? []).map((each) => ({
+      href: pageOf(each),
+      name: each.number,
+      detail: `${$named(each.partner)} · ${$cash(each.total)}`,
     })),
     payments: payments.map(({ period, reference, payment: { amount, from, to } }) => ({
       href: link(isOpen(reference) ? ['finance', 'payments'] : ['finance', 'periods', period]),

@@ -2,16 +2,21 @@ import { texts } from '../../../shared/texts';
 
 export const t = texts({
   title: ['Search', 'Buscar'],
-  field: ['Driver, card, station or payment', 'Motorista, cartão, estação ou pagamento'],
+  field: [
+    'Driver, card, station, session, invoice or payment',
+    'Motorista, cartão, estação, sessão, fatura ou pagamento',
+  ],
   hint: [
-    'Enter a name, address, label, ID, payment reference or amount. A card ID must be complete, '
-      + 'and needs the role Operations.',
-    'Informe nome, endereço, etiqueta, ID, referência ou valor de pagamento. O ID de um cartão '
-      + 'deve estar completo e exige o acesso de Operação.',
+    'Enter a name, address, label, ID, invoice number, reference or payment amount. The ID of a '
+      + 'card or contract must be complete, and needs the role Operations.',
+    'Informe nome, endereço, etiqueta, ID, número de fatura, referência ou valor de pagamento. O ID '
+      + 'de um cartão ou contrato deve estar completo e exige o acesso de Operação.',
   ],
   drivers: ['Drivers', 'Motoristas'],
   cards: ['Cards', 'Cartões'],
   evses: ['Charge points', 'Pontos de recarga'],
+  sessions: ['Sessions', 'Sessões'],
+  documents: ['Invoices and transfers', 'Faturas e transferências'],
   payments: ['Payments', 'Pagamentos'],
   station: ['Station {name}', 'Estação {name}'],
   payment: ['{amount} from {from} to {to}', '{amount} de {from} para {to}'],

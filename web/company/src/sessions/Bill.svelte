@@ -3,7 +3,7 @@
   import { ownZone } from '../../../shared/format';
   import { parseAmount, parseDecimal } from '../finance/amounts';
   import Action from '../parts/Action.svelte';
-  import { cash, control } from '../world';
+  import { cash, control, facts } from '../world';
   import BillPreview from './BillPreview.svelte';
   import type { CpoSession } from './history';
   import { t } from './sessions.texts';
@@ -23,10 +23,15 @@
   let start = $derived(localOf(startedAt));
   let end = $derived(localOf(lastAt));
 
-  const energyWh = $derived(form.kwh === '' ? session.energyWh : parseDecimal(form.kwh, 3));
   const currency = $derived(session.cost?.currency ?? 'BRL');
   const amount = $derived(form.amount === '' ? undefined : parseAmount(form.amount, currency));
   const asks = $derived(form.payer.trim() !== '' || form.card.trim() !== '');
+  // An eMSP that is asked can accept all the reported energy.
+  const proposal = $derived(asks ? undefined : session.hold?.proposal);
+  const usualWh = $derived(proposal?.energyWh ?? session.energyWh);
+  const energyWh = $derived(form.kwh === '' ? usualWh : parseDecimal(form.kwh, 3));
+  // In these cases, the payer's plan is applied later.
+  const isListAmount = $derived(asks || (!session.owed && session.home === $facts?.network.self));
   const ready = $derived(
     energyWh !== null && amount !== null && start !== '' && end !== ''
     && (asks || session.home !== null));
@@ -43,14 +48,21 @@
     return at.getTime() === new Date(localOf(iso)).getTime() ? null : at.toISOString();
   }
 
-  const readForm = () => ({
-    energyWh,
-    start: changed(start, session.startedAt),
-    end: changed(end, session.lastAt) ?? session.lastAt,
-    amount: typeof amount === 'number' ? { amount, currency } : null,
-    payer: form.payer.trim() || null,
-    card: form.card.trim() || null,
-  });
+  function readForm() {
+    const [newStart, newEnd] = [changed(start, session.startedAt), changed(end, session.lastAt)];
+    const typed = typeof amount === 'number' ? { amount, currency } : null;
+    const isAsProposed = (typed ?? newStart ?? newEnd) === null && energyWh === usualWh;
+    const proposed = isAsProposed ? proposal?.amount ?? null : null;
+    return {
+      energyWh,
+      start: newStart,
+      end: newEnd ?? session.lastAt,
+      amount: (isListAmount ? typed : null) ?? proposed,
+      owed: isListAmount ? null : typed,
+      payer: form.payer.trim() || null,
+      card: form.card.trim() || null,
+    };
+  }
 
   async function bill() {
     const request = { ...readForm(), note: form.note || null };
@@ -81,13 +93,13 @@
       <span>{$t('bill.energy')}</span>
       <input
         inputmode="decimal"
-        placeholder={String(session.energyWh / 1000)}
+        placeholder={String(usualWh / 1000)}
         aria-invalid={energyWh === null}
         bind:value={form.kwh}
       />
     </label>
     <label class="field">
-      <span>{$t('bill.amount', { currency })}</span>
+      <span>{$t(isListAmount ? 'bill.amount' : 'bill.owed', { currency })}</span>
       <input inputmode="decimal" aria-invalid={amount === null} bind:value={form.amount} />
     </label>
   </div>

@@ -1,9 +1,10 @@
 <script lang="ts">
   // The amount that the node would bill with the values in the form, or its objection.
+  import { visible } from '../../../shared/format';
   import { resource } from '../../../shared/resource.svelte';
   import { errorText } from '../../../shared/ui/errors';
   import type { Body } from '../routes';
-  import { cash, control } from '../world';
+  import { cash, control, named } from '../world';
   import { t } from './review.texts';
 
   const { id, request }: { id: string; request: Body<'/cpo-sessions/{id}/preview'> } = $props();
@@ -22,8 +23,18 @@
   {#if preview.error !== null}
     {$errorText(preview.error)}
   {:else if preview.data?.asked === key}
-    {@const { amount, cost } = preview.data}
+    {@const { owed } = preview.data}
+    {@const amount = owed?.amount ?? preview.data.amount}
+    {@const cost = owed?.uncapped ?? preview.data.cost}
     <strong>{$t('preview', { amount: $cash(amount) })}</strong>
+    {#if owed}
+      {$t(owed.plan ? 'preview.plan' : 'preview.payer', {
+        payer: visible($named(owed.payer)), plan: visible(owed.plan ?? ''),
+      })}
+    {:else}
+      {$t('preview.list')}
+    {/if}
+    {#if request.owed && request.owed.amount !== cost.amount}{$t('preview.lower')}{/if}
     {#if cost.amount !== amount.amount}{$t('preview.capped', { cost: $cash(cost) })}{/if}
   {:else}
     {$t('preview.wait')}

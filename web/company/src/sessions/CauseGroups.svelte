@@ -5,18 +5,20 @@
   import type { components } from '../api-types';
   import { cash, may, when } from '../world';
   import DecideCause from './DecideCause.svelte';
-  import type { Rejection } from './decisions';
+  import { mayBillAll, type Rejection } from './decisions';
+  import type { CpoSession } from './history';
   import { label, t } from './review.texts';
 
   type Sum = components['schemas']['ReviewSum'];
   type Decision = 'bill' | 'write-off' | 'dismiss';
-  const { sums, changed }: { sums: Sum[]; changed: () => void } = $props();
+  const { sums, rows, changed }: { sums: Sum[]; rows: CpoSession[]; changed: () => void } = $props();
 
   let open = $state<{ action: Decision; cause: string }>();
   let result = $state.raw<{ count: number; rejected: Rejection[] }>();
 
-  const actionsOf = ({ count, unbilled }: Sum): Decision[] => [
-    ...(unbilled > 0 ? ['bill', 'write-off'] as const : []),
+  const actionsOf = ({ cause, count, unbilled }: Sum): Decision[] => [
+    ...(unbilled > 0 && mayBillAll(rows, cause, count) ? ['bill'] as const : []),
+    ...(unbilled > 0 ? ['write-off'] as const : []),
     ...(unbilled < count ? ['dismiss'] as const : []),
   ];
 

@@ -28,10 +28,13 @@
     const priced = await forEachSession(items, async (session, n) => {
       signal.throwIfAborted();
       progress = { n, of: items.length };
-      const amount = action === 'bill'
-        ? (await control.post('/cpo-sessions/{id}/preview', {}, { id: session.id, cause })).amount
-        : session.hold?.amount ?? session.remaining ?? session.cost;
-      return { session, amount };
+      if (action !== 'bill') {
+        return { session, amount: session.hold?.amount ?? session.remaining ?? session.cost };
+      }
+      // Without a proposal, the preview gives the reason.
+      const billed = session.hold?.proposal
+        ?? await control.post('/cpo-sessions/{id}/preview', {}, { id: session.id, cause });
+      return { session, amount: billed.owed?.amount ?? billed.cost };
     });
     progress = undefined;
     return priced;

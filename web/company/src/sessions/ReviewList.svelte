@@ -46,7 +46,7 @@
 
 <Loaded from={held}>
   {#snippet children({ items: rows, causes, before })}
-    <CauseGroups sums={causes ?? []} {changed} />
+    <CauseGroups sums={causes ?? []} {rows} {changed} />
     {#if before !== null}
       <p class="note row spread">
         {$review('partial', { n: rows.length })}
@@ -77,6 +77,12 @@
           {:else if key === 'amount'}
             {row.hold?.amount ? $cash(row.hold.amount) : '—'}
             <small>{exactEnergy(row.energyWh, $language)}</small>
+            {#if row.hold?.proposal}
+              {@const { energyWh, owed, cost } = row.hold.proposal}
+              <small>
+                {$review('proposal', { energy: exactEnergy(energyWh, $language), amount: $cash(owed?.amount ?? cost) })}
+              </small>
+            {/if}
           {:else}
             {row.hold?.deadline ? $when(row.hold.deadline, 'minute') : '—'}
           {/if}

@@ -4,6 +4,12 @@ import type { CpoSession } from './history';
 
 export interface Rejection { session: CpoSession; error: HttpError }
 
+/** Whether any of a cause's sessions has a proposal. Those that are not loaded may have one. */
+export function mayBillAll(loaded: readonly CpoSession[], cause: string | null, count: number): boolean {
+  const holds = loaded.map(({ hold }) => hold).filter((hold) => hold?.causes[0]?.code === cause);
+  return holds.length < count || holds.some((hold) => hold?.proposal);
+}
+
 /** A rejected session does not stop the others. Any other failure does. */
 export async function forEachSession<T>(
   sessions: readonly CpoSession[], send: (session: CpoSession, index: number) => Promise<T>,

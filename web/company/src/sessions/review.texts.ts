@@ -11,9 +11,9 @@ export const t = texts({
   ],
   bill: ['Bill all', 'Faturar todas'],
   'means.bill': [
-    'Each session with this cause is billed at its proposed amount. A session with another doubt '
+    'Each session with this cause is billed as the list proposes. A session without a proposal '
     + 'stays on the list.',
-    'Cada sessão com este motivo é faturada pelo valor proposto. Uma sessão com outra dúvida '
+    'Cada sessão com este motivo é faturada conforme a proposta da lista. Uma sessão sem proposta '
     + 'continua na lista.',
   ],
   'write-off': ['Write off all', 'Cancelar todas as cobranças'],
@@ -34,6 +34,17 @@ export const t = texts({
     '{n|# sessão fica de fora:|# sessões ficam de fora. Por exemplo:}',
   ],
   preview: ['Amount to bill: {amount}', 'Valor a faturar: {amount}'],
+  'preview.payer': ['Payer: {payer}.', 'Pagador: {payer}.'],
+  'preview.plan': ['Payer: {payer}, under the plan {plan}.', 'Pagador: {payer}, pelo plano {plan}.'],
+  'preview.list': [
+    'This is the list price. The driver’s plan still applies to it.',
+    'Este é o valor de tabela. O plano do motorista ainda será aplicado.',
+  ],
+  'preview.lower': [
+    'This is the nearest amount that does not exceed yours.',
+    'Este é o valor mais próximo que não ultrapassa o informado.',
+  ],
+  proposal: ['Proposal: {energy} for {amount}', 'Proposta: {energy} por {amount}'],
   'preview.capped': [
     'It rises to {cost} if the driver’s company authorizes that.',
     'O valor sobe para {cost} se a empresa do motorista autorizar.',

@@ -205,7 +205,8 @@ export const t = texts({
   ],
   'bill.start': ['Start ({zone})', 'Início ({zone})'],
   'bill.end': ['End ({zone})', 'Término ({zone})'],
-  'bill.amount': ['Amount ({currency}, optional)', 'Valor ({currency}, opcional)'],
+  'bill.amount': ['Amount at the list price ({currency}, optional)', 'Valor de tabela ({currency}, opcional)'],
+  'bill.owed': ['Amount to bill ({currency}, optional)', 'Valor a faturar ({currency}, opcional)'],
   'bill.energy': ['Energy (kWh)', 'Energia (kWh)'],
   'bill.cap': [
     'The driver’s company authorized at most {amount}.',

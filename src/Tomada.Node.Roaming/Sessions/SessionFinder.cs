@@ -1,0 +1,68 @@
+using Tomada.Api.Control;
+using Tomada.Ledger;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Sessions;
+
+/// <summary>Looks up the company's sessions and fees by an ID, through indexes only.</summary>
+/// <param name="sources">The records.</param>
+/// <param name="max">The most IDs that are read from each index.</param>
+internal sealed class SessionFinder(SessionSources sources, int max)
+{
+    private readonly SessionDescriber _describer = new(sources);
+
+    /// <summary>Returns the rows without their retail prices.</summary>
+    /// <param name="text">The beginning of the ID of a session, a CDR or a receipt.</param>
+    /// <param name="named">The legs that OCPI knows by this text.</param>
+    public List<SessionRowAnswer> Find(string text, IEnumerable<LegId> named) =>
+    [
+        .. named.SelectMany(Describe).Concat(FindByPrefix(text))
+            .Where(each => each.Emsp == sources.Self.Value || each.Cpo == sources.Self.Value)
+            .DistinctBy(each => each.Id),
+    ];
+
+    private IEnumerable<SessionRowAnswer> FindByPrefix(string text)
+    {
+        // A receipt prints its reference with an ellipsis.
+        string[] parts = text.Trim().TrimEnd('…', '.').ToLowerInvariant().Split('/');
+        string digits = parts[0];
+        if (digits.Length < SessionHistoryLimits.IdPrefixMin || !digits.All(char.IsAsciiHexDigit))
+        {
+            return [];
+        }
+
+        HistoryView history = sources.History;
+        string start = string.Join('/', parts.Take(2));
+        IEnumerable<LegId> legs =
+        [
+            .. sources.Emsp?.FindLegs(digits, max) ?? [],
+            .. history.Read(db => ReportRows.Find(db, digits, max)).Select(x => x.Session.Leg),
+            .. from trip in history.Read(db => HistoryRows.FindTrips(db, digits, max))
+               from leg in history.Trip(trip)?.Trip.Legs ?? []
+               select new LegId(trip, leg.Number),
+        ];
+        return legs.Distinct().Where(each => $"{each}".StartsWith(start, StringComparison.Ordinal))
+            .SelectMany(Describe)
+            .Concat(sources.Cpo?.FindByPrefix(digits).Select(_describer.Describe) ?? []);
+    }
+
+    private IEnumerable<SessionRowAnswer> Describe(LegId leg)
+    {
+        if (sources.FindSession(leg) is { Voucher: not null, HasStarted: true } own)
+        {
+            return [_describer.Describe(own)];
+        }
+
+        if (sources.History.Trip(leg.Trip) is { } trip)
+        {
+            return _describer.Describe(trip).Where(each => ChargeId.Parse(each.Id).Leg == leg);
+        }
+
+        // A correction replaces the CDRs before it.
+        return Enumerable.Range(1, SessionId.AttemptMax)
+            .Select(attempt => sources.History.Report(new SessionId(leg, attempt)))
+            .OfType<RetiredReport>().TakeLast(1)
+            .Select(each => _describer.Describe(each.Cdr, each.Dispute));
+    }
+}
