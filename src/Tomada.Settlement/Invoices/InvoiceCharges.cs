@@ -91,18 +91,22 @@ internal sealed class InvoiceCharges(InvoiceKey key, Spool? spool)
         _sales[sale] = _sales.TryGetValue(sale, out (int Count, TaxPart Sum) before)
             ? (before.Count + 1, before.Sum.Plus(signed))
             : (1, signed);
-        _annex.Add(Csv.Row(
+        object?[] row =
+        [
             EnumNames.UpperSnake(line.Kind.ToString()), line.Id, line.Evse, line.Time,
             signed.EnergyWh, category.Code, category.Percent, Invoice.Units(signed.Net),
             Invoice.Units(signed.Tax), Invoice.Units(signed.Total), key.Currency, corrects,
-            line.Entry));
+            line.Entry,
+        ];
+        _annex.Add(Csv.Row(key.IsOutside ? [.. row, line.CdrId] : row));
     }
 
     /// <summary>Writes the list of charges as CSV.</summary>
     public void WriteAnnex(Stream to)
     {
         to.Write("kind,id,evse,time,energyWh,taxCategory,taxRate,net,tax,total,currency,"u8);
-        to.Write("correctsPeriod,entry\r\n"u8);
+        to.Write("correctsPeriod,entry"u8);
+        to.Write(key.IsOutside ? ",cdrId\r\n"u8 : "\r\n"u8);
         using StreamWriter text = new(to, leaveOpen: true);
         foreach (string?[] row in _annex!.Read())
         {

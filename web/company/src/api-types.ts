@@ -1074,7 +1074,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Find the company's drivers, cards, EVSEs and payments.
+         * Find the company's drivers, cards, EVSEs, sessions, invoices and payments.
          * @description Role: `look`.
          */
         post: operations["searchRecords"];
@@ -4226,10 +4226,26 @@ export interface components {
         };
         /** @description What a request to bill a session would do. */
         BillPreview: {
-            /** @description The price with the given values. */
+            /** @description The list price with the given values. */
             cost: components["schemas"]["Money"];
-            /** @description What is billed or requested, unless the eMSP raises its cap. */
+            /** @description What is billed or requested, unless the eMSP raises its cap. It is a list amount, before any plan. */
             amount: components["schemas"]["Money"];
+            /** @description What the real payer is billed. Absent for an own driver with a reservation, and for a request to this company itself, because their plan is applied later. */
+            owed: null | components["schemas"]["Owed"];
+        };
+        /** @description The values with which a session in review can be billed now. */
+        BillProposal: {
+            /**
+             * Format: int64
+             * @description The request's `energyWh`.
+             */
+            energyWh: number;
+            /** @description The request's `amount`. Absent if the tariff decides it. */
+            amount: null | components["schemas"]["Money"];
+            /** @description The list price that results, up to the cap. */
+            cost: components["schemas"]["Money"];
+            /** @description What the payer is then billed, if this node can tell. */
+            owed: null | components["schemas"]["Owed"];
         };
         /** @description Bills a session, or corrects its CDR. Without any value, the session is billed as it was reported. Otherwise an omitted value keeps its earlier correction. */
         BillSessionRequest: {
@@ -4244,12 +4260,14 @@ export interface components {
             note?: string;
             /** @description The start, in ledger time. Default: the reported start. */
             start?: components["schemas"]["Time"];
-            /** @description The amount with taxes. It cannot exceed what the tariff gives. */
+            /** @description The list amount with taxes, before the payer's plan. It cannot exceed what the tariff gives. */
             amount?: components["schemas"]["Money"];
             /** @description An eMSP. The session is billed once its staff accept it. */
             payer?: string;
             /** @description The ID of the card that was used. Its eMSP becomes the payer. */
             card?: string;
+            /** @description What the payer is billed under its plan. If the plan cannot give exactly this amount, the next lower one is billed. It excludes `amount`, `payer` and `card`. */
+            owed?: components["schemas"]["Money"];
         };
         /** @description The sum of a month's lines in one currency. */
         BillTotal: {
@@ -4858,6 +4876,8 @@ export interface components {
             tariffCost: null | components["schemas"]["Money"];
             /** @description What is uncertain about its energy or time, even if it is billed. */
             doubt: null | string;
+            /** @description Its real payer and that payer's price. Absent in lists, without a payer, and once the ledger has its CDR. */
+            owed: null | components["schemas"]["Owed"];
         };
         /** @description A page of sessions at this company's EVSEs. */
         CpoSessionPage: {
@@ -5333,6 +5353,22 @@ export interface components {
             /** @description The sum including taxes. */
             afterTaxes: components["schemas"]["Money"];
         };
+        /** @description An invoice, or a payment outside the ledger, that matches a search. */
+        FoundDocument: {
+            /** @description INVOICE, ADJUSTMENT, PARTNER_INVOICE or PARTNER_PAYMENT. */
+            kind: string;
+            /** @description The invoice's number, or the payment's reference. */
+            number: string;
+            /**
+             * Format: int32
+             * @description Its settlement period, or a roaming partner's month such as 202701.
+             */
+            period: number;
+            /** @description The other company. */
+            partner: string;
+            /** @description Its amount. */
+            total: components["schemas"]["Money"];
+        };
         /** @description An EVSE that matches a search. */
         FoundEvse: {
             /** @description Its ID. */
@@ -5430,6 +5466,11 @@ export interface components {
             amount?: components["schemas"]["Money"];
             /** @description The time on the ledger clock by which to act. */
             deadline?: components["schemas"]["Time"];
+            /**
+             * Format: int32
+             * @description The number of records in a task, such as sessions to review.
+             */
+            count?: number;
         };
         /** @description One cause of a review. Its code determines which arguments it has. */
         HoldCause: {
@@ -7719,6 +7760,17 @@ export interface components {
             /** @description The part of it that other companies owe. */
             roamingRevenue: components["schemas"]["Money"][];
         };
+        /** @description What the real payer of a session is billed, under its plan. */
+        Owed: {
+            /** @description A member, a roaming partner, the ID of an own driver, or `ocpi:NAME` for the guests and customers of a connection. */
+            payer: string;
+            /** @description The amount with taxes, or without them under reverse charge. */
+            amount: components["schemas"]["Money"];
+            /** @description The same if the eMSP raises its cap. */
+            uncapped: components["schemas"]["Money"];
+            /** @description The payer's plan, if it has one. */
+            plan: null | string;
+        };
         /** @description One of the company's cards. */
         OwnCard: {
             /**
@@ -8678,6 +8730,8 @@ export interface components {
             amount: null | components["schemas"]["Money"];
             /** @description The last time to bill or correct it. Without a usable voucher, the last time to ask an eMSP. Absent if there is none. */
             deadline: null | components["schemas"]["Time"];
+            /** @description What billing its cause would do. Absent if staff must decide it separately. */
+            proposal: null | components["schemas"]["BillProposal"];
         };
         /** @description Stops, writes off, dismisses, accepts or rejects a session. */
         SessionNoteRequest: {
@@ -9063,10 +9117,14 @@ export interface components {
             payments: components["schemas"]["FoundPayment"][];
             /** @description Whether further records match. */
             hasMore: boolean;
+            /** @description Sessions and fees, found by at least 8 characters of the ID of a session, a CDR or a receipt. Those that were sent by OCPI are also found by that session ID, CDR ID, authorization reference, card or contract. */
+            sessions: null | components["schemas"]["SessionRow"][];
+            /** @description Issued invoices, found by number. Adjustments and the payments of roaming partners, found by reference. */
+            documents: null | components["schemas"]["FoundDocument"][];
         };
         /** @description A search in the company's records. */
         StaffSearchRequest: {
-            /** @description Words that a record contains. A card's ID must be complete, and is searched only with the role operate. */
+            /** @description Words that a record contains. The ID of a card or a contract must be complete, and is searched only with the role operate. */
             text: string;
         };
         /** @description A browser that is signed in. */
@@ -12256,7 +12314,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The session's ID, or at least its first 4 digits. */
+                /** @description The session's ID, or at least its first 4 digits. It can also be an OCPI session ID, CDR ID or authorization reference. */
                 id: string;
             };
             cookie?: never;
@@ -12279,7 +12337,7 @@ export interface operations {
     billSession: {
         parameters: {
             query?: {
-                /** @description For a decision about many sessions: reject it unless the session still has this cause. Billing then uses the proposed amount, and rejects a session with another cause. */
+                /** @description For a decision about many sessions: reject it unless the session still has this cause. Billing then uses its proposal, and rejects a session with another cause. */
                 cause?: string;
             };
             header?: never;
@@ -12311,7 +12369,7 @@ export interface operations {
     previewSessionBill: {
         parameters: {
             query?: {
-                /** @description For a decision about many sessions: reject it unless the session still has this cause. Billing then uses the proposed amount, and rejects a session with another cause. */
+                /** @description For a decision about many sessions: reject it unless the session still has this cause. Billing then uses its proposal, and rejects a session with another cause. */
                 cause?: string;
             };
             header?: never;
@@ -12343,7 +12401,7 @@ export interface operations {
     writeOffSession: {
         parameters: {
             query?: {
-                /** @description For a decision about many sessions: reject it unless the session still has this cause. Billing then uses the proposed amount, and rejects a session with another cause. */
+                /** @description For a decision about many sessions: reject it unless the session still has this cause. Billing then uses its proposal, and rejects a session with another cause. */
                 cause?: string;
             };
             header?: never;
@@ -12375,7 +12433,7 @@ export interface operations {
     dismissSession: {
         parameters: {
             query?: {
-                /** @description For a decision about many sessions: reject it unless the session still has this cause. Billing then uses the proposed amount, and rejects a session with another cause. */
+                /** @description For a decision about many sessions: reject it unless the session still has this cause. Billing then uses its proposal, and rejects a session with another cause. */
                 cause?: string;
             };
             header?: never;
@@ -12407,7 +12465,7 @@ export interface operations {
     stopSession: {
         parameters: {
             query?: {
-                /** @description For a decision about many sessions: reject it unless the session still has this cause. Billing then uses the proposed amount, and rejects a session with another cause. */
+                /** @description For a decision about many sessions: reject it unless the session still has this cause. Billing then uses its proposal, and rejects a session with another cause. */
                 cause?: string;
             };
             header?: never;
@@ -12453,7 +12511,7 @@ export interface operations {
                 direction?: string;
                 /** @description Only rows in this state, such as `DISPUTED`. */
                 state?: string;
-                /** @description Words that must all occur in a row's IDs and names. */
+                /** @description Words that must all occur in a row's IDs and names. It can also be a receipt's reference, or an OCPI session ID, CDR ID or authorization reference. */
                 text?: string;
                 /** @description If true, only this company's drivers, at any CPO. */
                 ownDrivers?: boolean;
@@ -12498,7 +12556,7 @@ export interface operations {
                 direction?: string;
                 /** @description Only rows in this state, such as `DISPUTED`. */
                 state?: string;
-                /** @description Words that must all occur in a row's IDs and names. */
+                /** @description Words that must all occur in a row's IDs and names. It can also be a receipt's reference, or an OCPI session ID, CDR ID or authorization reference. */
                 text?: string;
                 /** @description If true, only this company's drivers, at any CPO. */
                 ownDrivers?: boolean;
@@ -12539,7 +12597,7 @@ export interface operations {
                 direction?: string;
                 /** @description Only rows in this state, such as `DISPUTED`. */
                 state?: string;
-                /** @description Words that must all occur in a row's IDs and names. */
+                /** @description Words that must all occur in a row's IDs and names. It can also be a receipt's reference, or an OCPI session ID, CDR ID or authorization reference. */
                 text?: string;
                 /** @description If true, only this company's drivers, at any CPO. */
                 ownDrivers?: boolean;
