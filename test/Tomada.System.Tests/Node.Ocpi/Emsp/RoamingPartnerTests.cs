@@ -193,23 +193,6 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         Assert.Equal([$"-100 {cdrs[1]}", $"100 {cdrs[2]}"], await ReadAnnexAsync(month.Plus(1)));
         string reference = (await _world.ReadAsync<OutsideAnswer>("outside")).Payments[0].Reference;
         Assert.Equal(reference, Assert.Single((await SearchAsync(reference)).Documents!).Number);
-
-        Task<StaffSearchAnswer> SearchAsync(string text) =>
-            _world.ReadAsync<StaffSearchAnswer>("search", $$"""{"text":"{{text}}"}""");
-
-        async Task<IEnumerable<string>> ReadAnnexAsync(BillMonth of)
-        {
-            InvoiceAnswer invoice =
-                (await _world.ReadAsync<InvoiceListAnswer>($"invoices/{of.Number}")).Items
-                .Single(each => each.Buyer == "fr-abc");
-            Assert.Equal(
-                new("PARTNER_INVOICE", invoice.Number, of.Number, "fr-abc", invoice.Amounts.Total),
-                Assert.Single((await SearchAsync(invoice.Number.ToLowerInvariant())).Documents!));
-            string annex =
-                await _world.ControlAsync($"invoices/{of.Number}/file?name={invoice.Files.Annex}");
-            return annex.TrimEnd().Split("\r\n").Skip(1).Select(each => each.Split(','))
-                .Select(row => $"{row[4]} {row[^1]}");
-        }
     }
 
     [Fact]
@@ -408,6 +391,23 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         Assert.Equal(Abc, (await hub.WaitForAsync("tariffs", x => PerKwh(x.Body) == 30)).To);
         Assert.Equal(30m, PerKwh(Assert.Single(await hub.PullAsync(Abc, "tariffs"))));
         Assert.Equal(10m, PerKwh(Assert.Single(await hub.PullAsync(Xyz, "tariffs"))));
+    }
+
+    private Task<StaffSearchAnswer> SearchAsync(string text) =>
+        _world.ReadAsync<StaffSearchAnswer>("search", $$"""{"text":"{{text}}"}""");
+
+    private async Task<IEnumerable<string>> ReadAnnexAsync(BillMonth of)
+    {
+        InvoiceAnswer invoice =
+            (await _world.ReadAsync<InvoiceListAnswer>($"invoices/{of.Number}")).Items
+            .Single(each => each.Buyer == "fr-abc");
+        Assert.Equal(
+            new("PARTNER_INVOICE", invoice.Number, of.Number, "fr-abc", invoice.Amounts.Total),
+            Assert.Single((await SearchAsync(invoice.Number.ToLowerInvariant())).Documents!));
+        string annex =
+            await _world.ControlAsync($"invoices/{of.Number}/file?name={invoice.Files.Annex}");
+        return annex.TrimEnd().Split("\r\n").Skip(1).Select(each => each.Split(','))
+            .Select(row => $"{row[4]} {row[^1]}");
     }
 
     /// <summary>Returns each invoice's buyer, net amount, tax and total.</summary>
