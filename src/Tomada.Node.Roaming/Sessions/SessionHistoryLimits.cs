@@ -14,4 +14,7 @@ public static class SessionHistoryLimits
     /// readings are left out, and the page shows a note.
     /// </summary>
     public const int ReadingsSearchedMax = 1_000;
+
+    /// <summary>The fewest characters of an ID by which a search looks a session up.</summary>
+    public const int IdPrefixMin = 8;
 }
