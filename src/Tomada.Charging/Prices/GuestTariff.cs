@@ -7,9 +7,8 @@ namespace Tomada.Charging;
 /// <summary>Why no OCPI tariff gives the amounts of a rule.</summary>
 public enum GuestFault
 {
-    /// <summary>AC and DC EVSEs can share a tariff, so it cannot have a price for each.</summary>
+    /// <summary>AC and DC EVSEs share the tariff, so it cannot have a price for each.</summary>
     ByCurrent = 1,
-    AboveListMax,
     PriceLimit,
     TaxRates,
     EnergyStep,
@@ -37,19 +36,41 @@ public sealed class GuestTariff
         (_rule, _list) = (rule, list with { Elements = elements.IsEmpty ? [free] : elements });
     }
 
+    private bool IsMixed { get; init; }
+
     private RetailTariff Retail => new(_rule, new TariffContent(null, _list));
 
     private IEnumerable<OcpiPrice> Prices => _list.Elements.SelectMany(each => each.Components);
 
-    /// <summary>Applies a plan to one of a CPO's tariffs, whichever EVSEs use it.</summary>
-    public static GuestTariff Of(RetailPlan? plan, CompanyId cpo, TariffContent tariff) => new(
-        plan?.Rules.FirstOrDefault(x => x.Currency == tariff.Currency && (x.Cpo ?? cpo) == cpo),
-        tariff);
+    /// <summary>Applies a plan to one of a CPO's tariffs.</summary>
+    /// <param name="plan">The plan; null for the list price.</param>
+    /// <param name="cpo">The CPO.</param>
+    /// <param name="tariff">The list tariff.</param>
+    /// <param name="currents">The current of each EVSE that uses the tariff. It is read only if the
+    /// plan has different rules for AC and DC.</param>
+    public static GuestTariff Of(
+        RetailPlan? plan, CompanyId cpo, TariffContent tariff, IEnumerable<CurrentKind> currents)
+    {
+        CurrentKind[] used = RuleFor(CurrentKind.Ac) == RuleFor(CurrentKind.Dc)
+            ? [CurrentKind.Ac]
+            : [.. currents.Distinct()];
+        return new(RuleFor(used is [var only] ? only : null), tariff) { IsMixed = used.Length > 1 };
+
+        PriceRule? RuleFor(CurrentKind? current) =>
+            PriceRule.Find(plan?.Rules ?? [], cpo, tariff.Currency, current) is { } rule
+                ? rule with { Current = null, ListMaxPerKwhMicros = null }
+                : null;
+    }
 
     /// <summary>Returns why the tariff would differ from the bill by more than rounding, or null.
     /// </summary>
     public GuestFault? FindFault()
     {
+        if (IsMixed)
+        {
+            return GuestFault.ByCurrent;
+        }
+
         if (_rule is not { } rule)
         {
             return null;
@@ -60,8 +81,6 @@ public sealed class GuestTariff
         bool isUniform = !hasOwnPrice && rule.EnergyBasisPoints == rule.OtherBasisPoints;
         (GuestFault Fault, bool IsWrong)[] checks =
         [
-            (GuestFault.ByCurrent, rule.Current is not null),
-            (GuestFault.AboveListMax, !Retail.IsAllowed),
             (GuestFault.PriceLimit, !isUniform && (_list.MinPrice ?? _list.MaxPrice) is not null),
             (GuestFault.TaxRates, hasOwnPrice && !HasOneRate()),
             (GuestFault.EnergyStep, rule is { EnergyPriceMicros: null, PlusPerKwhMicros: > 0 }

@@ -71,20 +71,29 @@ public sealed class GuestTariffTests
     }
 
     [Fact]
-    public void A_rule_for_one_current_or_below_the_list_price_gives_no_tariff()
+    public void Only_a_tariff_of_both_currents_cannot_show_a_rule_for_one()
     {
         TariffContent tariff = new(null, new OcpiTariff(
             Currency.Brl, TaxIncluded.No, [new([new(PriceDimension.Energy, 2_000_000, Vat, 1)])],
             null, null, ZoneData.Newest));
         CompanyId own = CompanyId.Parse("br-aaa");
         PriceRule direct = s_same with { Current = CurrentKind.Dc };
+        PriceRule half = direct with { EnergyBasisPoints = 5_000 };
+        CurrentKind[] both = [CurrentKind.Ac, CurrentKind.Dc];
 
-        Assert.Equal(GuestFault.ByCurrent, FaultOf(direct, s_same));
-        Assert.Equal(
-            GuestFault.AboveListMax, FaultOf(s_same with { ListMaxPerKwhMicros = 1_999_999 }));
-        Assert.Null(FaultOf(direct with { Cpo = CompanyId.Parse("br-bbb") }, s_same));
+        Assert.Equal(GuestFault.ByCurrent, Apply(both, half, s_same).FindFault());
+        Assert.Equal(GuestFault.ByCurrent, Apply(both, half).FindFault());
+        Assert.Equal(1_000_000, PerKwh([CurrentKind.Dc, CurrentKind.Dc], half, s_same));
+        Assert.Equal(2_000_000, PerKwh([CurrentKind.Ac], half));
+        Assert.Equal(2_000_000, PerKwh([], half));
+        Assert.Equal(2_000_000, PerKwh(both, direct, s_same));
+        Assert.Equal(2_000_000, PerKwh(both, s_same with { ListMaxPerKwhMicros = 1_999_999 }));
+        Assert.Equal(2_000_000, PerKwh(both, half with { Cpo = CompanyId.Parse("br-bbb") }));
 
-        GuestFault? FaultOf(params PriceRule[] rules) =>
-            GuestTariff.Of(new RetailPlan("Guests", [.. rules]), own, tariff).FindFault();
+        GuestTariff Apply(CurrentKind[] currents, params PriceRule[] rules) =>
+            GuestTariff.Of(new RetailPlan("Guests", [.. rules]), own, tariff, currents);
+
+        long PerKwh(CurrentKind[] currents, params PriceRule[] rules) =>
+            Apply(currents, rules).Show()!.Ocpi!.Elements[0].Components[0].PriceMicros;
     }
 }

@@ -117,14 +117,16 @@ internal sealed class SessionCommands(
         }
 
         LedgerState state = context.Ledger.State();
-        TariffContent[] tariffs =
+        (TariffId Id, TariffContent Content)[] tariffs =
         [
-            .. TariffHistory.TariffsOf(evse).Select(id => TariffHistory.FindCurrent(state, id))
-                .OfType<TariffContent>(),
+            .. from id in TariffHistory.TariffsOf(evse)
+               let content = TariffHistory.FindCurrent(state, id)
+               where content is not null
+               select (id, content),
         ];
-        pinned = plan.Pin(state, tariffs.Select(each => (evse.Evse, each.Currency)));
-        return tariffs.Length > 0
-            && tariffs.All(x => GuestTariff.Of(plan, evse.Evse.Company, x).FindFault() is null);
+        pinned = plan.Pin(state, tariffs.Select(each => (evse.Evse, each.Content.Currency)));
+        return tariffs.Length > 0 && tariffs.All(each =>
+            VoucherTariffs.ForGuests(state, plan, each.Id, each.Content).FindFault() is null);
     }
 
     private CommandReply Stop(OcpiRequest request)

@@ -153,7 +153,8 @@ internal sealed class FeedModule : OcpiModule
                 OcpiConnection connection = request.Partner.Connection;
                 FeedView view = new(
                     connection, only: connection.MemberOf(request.To),
-                    plan: _context.FindPlan(connection, request.From));
+                    plan: _context.FindPlan(connection, request.From),
+                    state: _context.Ledger.State());
                 return _context.Database.Read(db => read(request, view, db));
             });
 }

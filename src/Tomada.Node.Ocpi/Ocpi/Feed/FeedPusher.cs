@@ -69,6 +69,19 @@ internal sealed class FeedPusher
             .ForEach(each => GuestPrices.Review(_context, db, each.Connection, id));
     }
 
+    /// <summary>Marks the company's tariffs after a change of its EVSEs, if a plan takes their
+    /// prices from the current of those.</summary>
+    public void MarkByCurrent(SqliteConnection db)
+    {
+        if (_context.Partners.All.Select(each => each.Connection).Any(to => !to.IsOwnBackend
+            && _context.PartyPlansOf(to).Values.Prepend(_context.PlanOf(to))
+                .Any(plan => plan?.Rules.Any(rule => rule.Current is not null) == true)))
+        {
+            Touch(db, _context.Ledger.Self).ForEach(
+                id => MarkTariff(db, id, FeedRows.FindTariff(db, id)!.IsFromBackend));
+        }
+    }
+
     /// <summary>
     /// Marks everything if the backend is new, has done a new handshake, leaves out other
     /// members or modules than before, or has another plan. A restore can revert a provider's plan
@@ -103,7 +116,8 @@ internal sealed class FeedPusher
             db.Execute("UPDATE feed_sent SET version = 0 WHERE connection = ?1", partner.Name));
         if (connection.GuestsOf is { } self)
         {
-            await _context.Database.WriteAsync(db => Reprice(db, connection, self));
+            await _context.Database.WriteAsync(db =>
+                Touch(db, self).ForEach(id => GuestPrices.Review(_context, db, connection, id)));
         }
 
         await MarkAllAsync(partner, ModuleIds.Tariffs, isNew: before is null, ct);
@@ -126,14 +140,13 @@ internal sealed class FeedPusher
 
     /// <summary>A provider would ignore new prices with the old time, and never pull them.
     /// </summary>
-    private void Reprice(SqliteConnection db, OcpiConnection provider, CompanyId self) => db.Select(
+    private List<TariffId> Touch(SqliteConnection db, CompanyId self) => db.Select(
         "UPDATE feed_tariffs SET updated = max(updated + 1, ?2) WHERE company = ?1 "
             + "RETURNING ledger_id",
         row => TariffId.Parse(row.GetString(0)), self.Value,
         Math.Max(
             _context.Clock.GetUtcNow().ToUnixTimeSeconds(),
-            (_context.RestoredAtMs / 1_000) + LostAheadSeconds ?? 0))
-        .ForEach(id => GuestPrices.Review(_context, db, provider, id));
+            (_context.RestoredAtMs / 1_000) + LostAheadSeconds ?? 0));
 
     private IEnumerable<OcpiPartner> ReceiversOf(string module, CompanyId cpo, bool isPrivate) =>
         _context.Partners.All.Where(each =>
@@ -174,7 +187,8 @@ internal sealed class FeedPusher
 
         TariffId id = TariffId.Parse(item.Key);
         OcpiConnection connection = item.Partner.Connection;
-        FeedView view = new(connection, plan: _context.PlanOf(connection));
+        FeedView view = new(
+            connection, plan: _context.PlanOf(connection), state: _context.Ledger.State());
         TariffRow? row = _context.Database.Read(db => FeedRows.FindTariff(db, id));
         JsonObject? body =
             row is not null && view.Shows(id.Company, row.IsFromBackend) ? view.Write(row) : null;
@@ -202,7 +216,8 @@ internal sealed class FeedPusher
         TariffRow? row = _context.Database.Read(db => FeedRows.FindTariff(db, id));
         if (hub.Version < OcpiVersion.V221 || row is not { IsFromBackend: false }
             || !Receives(item.Partner, ModuleIds.Tariffs)
-            || new FeedView(hub, plan: plan).Write(row) is not { } body)
+            || new FeedView(hub, plan: plan, state: _context.Ledger.State()).Write(row)
+                is not { } body)
         {
             return null;
         }

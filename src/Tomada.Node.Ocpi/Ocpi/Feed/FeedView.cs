@@ -6,6 +6,7 @@ using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Protocol.Versions;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
@@ -17,9 +18,10 @@ namespace Tomada.Node.Ocpi.Feed;
 /// others. Null for a backend.</param>
 /// <param name="only">The member that a request to a hub names; null for all.</param>
 /// <param name="plan">The plan of a payment provider.</param>
+/// <param name="state">The ledger, which a view with a plan needs.</param>
 internal sealed class FeedView(
     OcpiConnection connection, CompanyId? publicOf = null, CompanyId? only = null,
-    RetailPlan? plan = null)
+    RetailPlan? plan = null, LedgerState? state = null)
 {
     private const string Matching =
         """
@@ -188,9 +190,17 @@ internal sealed class FeedView(
 
     private static string CursorOf(long number) => number.ToString(CultureInfo.InvariantCulture);
 
-    private TariffContent? ContentOf(TariffRow row) => !connection.IsOwnBackend
-        ? GuestTariff.Of(plan, row.Id.Company, row.Content).Show()
-        : row.Content;
+    private TariffContent? ContentOf(TariffRow row)
+    {
+        if (connection.IsOwnBackend)
+        {
+            return row.Content;
+        }
+
+        return plan is null
+            ? new GuestTariff(null, row.Content).Show()
+            : VoucherTariffs.ForGuests(state!, plan, row.Id, row.Content).Show();
+    }
 
     // Times are stored in whole seconds. A fraction in date_from must not hide a change that came
     // later in the same second, so both limits are rounded down.

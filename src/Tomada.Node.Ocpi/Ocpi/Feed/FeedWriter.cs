@@ -22,6 +22,7 @@ internal sealed class FeedWriter(
     Func<EvseId, EvseStatus?> statusOf)
 {
     private readonly long _now = context.Clock.GetUtcNow().ToUnixTimeSeconds();
+    private bool _hasMarkedTariffs;
 
     /// <summary>Updates a tariff.</summary>
     /// <param name="id">The tariff.</param>
@@ -86,6 +87,17 @@ internal sealed class FeedWriter(
         FeedRows.Put(db, evse with { Status = status, Updated = now, Version = version });
         FeedRows.Put(db, location with { Updated = now, Version = version });
         pusher.MarkLocation(db, location.Id, location.IsFromBackend, isStatus: true);
+        MarkTariffs(!isCurrent, location.Id);
+    }
+
+    /// <summary>A changed EVSE can change which rule of a plan applies to a tariff.</summary>
+    private void MarkTariffs(bool isChanged, LocationId at)
+    {
+        if (isChanged && !_hasMarkedTariffs && at.Company == context.Ledger.Self)
+        {
+            _hasMarkedTariffs = true;
+            pusher.MarkByCurrent(db);
+        }
     }
 
     private void UpdateContent(
@@ -122,6 +134,7 @@ internal sealed class FeedWriter(
             changed.ForEach(each => FeedRows.Put(db, each with { Location = number }));
             pusher.MarkLocation(
                 db, id, isPrivate: isFromBackend && row?.IsFromBackend != false, isStatus: false);
+            MarkTariffs(changed.Count > 0, id);
         }
 
         unchanged.FindAll(each => StatusOf(each.Id, each) != each.Status).ForEach(UpdateStatus);

@@ -2,6 +2,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Feed;
@@ -14,9 +15,9 @@ internal static class GuestPrices
 
     /// <summary>Returns why a plan gives no exact tariff, and what to change; or null.</summary>
     public static (string English, string Portuguese)? WhyNot(
-        RetailPlan? plan, TariffId id, TariffContent tariff)
+        LedgerState state, RetailPlan? plan, TariffId id, TariffContent tariff)
     {
-        if (GuestTariff.Of(plan, id.Company, tariff).FindFault() is not { } fault)
+        if (VoucherTariffs.ForGuests(state, plan, id, tariff).FindFault() is not { } fault)
         {
             return null;
         }
@@ -33,8 +34,8 @@ internal static class GuestPrices
     {
         if (FeedRows.FindTariff(db, id) is { IsFromBackend: false } row
             && context.PartyPlansOf(provider).Values.Prepend(context.PlanOf(provider))
-                .Select(plan => WhyNot(plan, id, row.Content)).FirstOrDefault(x => x is not null)
-                is var (why, _))
+                .Select(plan => WhyNot(context.Ledger.State(), plan, id, row.Content))
+                .FirstOrDefault(each => each is not null) is var (why, _))
         {
             string who = provider.IsOutside ? "its drivers" : "guests";
             string text = $"{why} Until then, {who} cannot start where that tariff applies.";
@@ -49,11 +50,9 @@ internal static class GuestPrices
     private static (string, string) Explain(GuestFault fault) => fault switch
     {
         GuestFault.ByCurrent => (
-            "A provider gets one price for each tariff. Use a rule for both AC and DC.",
-            "O provedor recebe um só preço por tarifa. Use uma regra para AC e DC."),
-        GuestFault.AboveListMax => (
-            "Its price per kWh is above the rule's highest list price. Raise that limit.",
-            "O preço por kWh supera o maior preço de tabela aceito na regra. Aumente esse limite."),
+            "AC and DC EVSEs share it. Give each kind its own tariff, or use one rule for both AC "
+                + "and DC.",
+            "Ela vale para EVSEs AC e DC. Use uma tarifa para cada tipo ou uma só regra."),
         GuestFault.PriceLimit => (
             "It has a minimum or maximum price. Use one percentage for everything, without fees.",
             "Ela tem preço mínimo ou máximo. Use um só percentual para tudo, sem taxas."),

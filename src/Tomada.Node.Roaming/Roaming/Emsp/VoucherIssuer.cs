@@ -248,10 +248,12 @@ internal sealed class VoucherIssuer(
         DriverSession? unused)
     {
         LedgerState state = ledger.State();
+        RetailPlan? contract = request.Backend is { Payer: { } payer } use
+            ? rows.Plans.FindOutside(use.Connection, payer, request.StartedAt)
+            : null;
         PinnedPlan? plan = (request, unused) switch
         {
-            ({ Backend: { Payer: { } payer } use }, _) =>
-                Pin(rows.Plans.FindOutside(use.Connection, payer, request.StartedAt)),
+            ({ Backend.Payer: not null }, _) => Pin(contract),
             ({ Quote: not null } or { Backend: not null }, _) => request.Plan,
             (_, { IsAuthorizedHere: true }) => unused.Plan,
             _ => Pin(rows.Plans.Find(request.Driver, request.Card?.Number, request.StartedAt)),
@@ -261,18 +263,10 @@ internal sealed class VoucherIssuer(
             return (request, tariffs);
         }
 
-        HashSet<Digest> above =
-            VoucherTariffs.AboveCeiling(state, rows, evses, request.StartedAt, plan, plans.Agreed);
-        if (request.Backend?.Payer is not null)
-        {
-            // An outside eMSP never got a tariff that cannot show its plan.
-            above.UnionWith(
-                from tariff in tariffs
-                let rule = plan.RuleAt(evses[0].Evse, tariff.Currency)
-                where new GuestTariff(rule, tariff).FindFault() is not null
-                select tariff.Hash());
-        }
-
+        // Partners and guests charge only at own stations, where a list price costs nothing.
+        HashSet<Digest> above = request.Backend is null
+            ? VoucherTariffs.AboveCeiling(state, rows, evses, request.StartedAt, plan, plans.Agreed)
+            : VoucherTariffs.Withheld(state, rows, evses, request.StartedAt, contract);
         TariffContent[] allowed = [.. tariffs.Where(each => !above.Contains(each.Hash()))];
         if (request.StartedAt is null)
         {

@@ -21,7 +21,7 @@ internal static class VoucherTariffs
         IEnumerable<Digest> kept = earlier is { Standing: null } ? earlier.Tariffs : [];
         TariffContent[] all =
         [
-            .. VersionsOf(state, rows, evses, startedAt)
+            .. VersionsOf(state, rows, evses, startedAt).Select(each => each.Tariff)
                 .Concat(kept.Select(rows.ReadTariff))
                 .DistinctBy(each => each.Hash()),
         ];
@@ -34,7 +34,7 @@ internal static class VoucherTariffs
         PinnedPlan plan, AgreedRules agreed) =>
     [
         .. from evse in evses
-           from tariff in VersionsOf(state, rows, [evse], startedAt)
+           from tariff in VersionsOf(state, rows, [evse], startedAt).Select(each => each.Tariff)
            let cpo = evse.Evse.Company
            let discount = PriceRule.Find(
                agreed(cpo, null), cpo, tariff.Currency, PriceRule.CurrentOf(evse))
@@ -43,13 +43,35 @@ internal static class VoucherTariffs
            select tariff.Hash(),
     ];
 
-    private static IEnumerable<TariffContent> VersionsOf(
+    /// <summary>Lists the tariffs that cannot show a plan, so that an outside eMSP never got them.
+    /// </summary>
+    public static HashSet<Digest> Withheld(
+        LedgerState state, SessionRows rows, PutEvse[] evses, Timestamp? startedAt,
+        RetailPlan? plan) =>
+    [
+        .. from each in VersionsOf(state, rows, evses, startedAt)
+           where ForGuests(state, plan, each.Id, each.Tariff).FindFault() is not null
+           select each.Tariff.Hash(),
+    ];
+
+    /// <summary>Applies a plan to a tariff, by the current of the EVSEs that use it.</summary>
+    public static GuestTariff ForGuests(
+        LedgerState state, RetailPlan? plan, TariffId id, TariffContent tariff) => GuestTariff.Of(
+        plan, id.Company, tariff,
+        from evse in state.Evses.Values
+        where evse.Published.Evse.Company == id.Company && !evse.IsWithdrawn
+        where TariffHistory.TariffsOf(evse.Published).Contains(id)
+        select PriceRule.CurrentOf(evse.Published));
+
+    private static IEnumerable<(TariffId Id, TariffContent Tariff)> VersionsOf(
         LedgerState state, SessionRows rows, PutEvse[] evses, Timestamp? startedAt)
     {
         if (startedAt is not { } start)
         {
-            return evses.SelectMany(TariffHistory.TariffsOf).Distinct()
-                .Select(id => TariffHistory.FindCurrent(state, id)).OfType<TariffContent>();
+            return from id in evses.SelectMany(TariffHistory.TariffsOf).Distinct()
+                   let tariff = TariffHistory.FindCurrent(state, id)
+                   where tariff is not null
+                   select (id, tariff);
         }
 
         // The CPO pins a tariff when the card is presented, which is some time before the start.
@@ -60,6 +82,7 @@ internal static class VoucherTariffs
             start.Plus(ChargingLimits.ClockSlack * factor));
         return evses.SelectMany(each => TariffHistory.During(rows, each, time))
             .SelectMany(TariffHistory.TariffsOf).Distinct()
-            .SelectMany(id => TariffHistory.During(state, rows, id, time));
+            .SelectMany(id => TariffHistory.During(state, rows, id, time),
+                (id, each) => (id, each));
     }
 }

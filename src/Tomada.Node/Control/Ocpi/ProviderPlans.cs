@@ -31,7 +31,8 @@ internal static class ProviderPlans
         foreach ((TariffId id, Digest hash) in state.TariffHashes)
         {
             if (id.Company == context.Ledger.Self && !OcpiViews.SitesOf(ocpi)!.Owns(id)
-                && GuestPrices.WhyNot(plan, id, TariffContent.Find(state, hash)!) is { } why)
+                && GuestPrices.WhyNot(state, plan, id, TariffContent.Find(state, hash)!)
+                    is { } why)
             {
                 return ControlProblem.Unprocessable(why.English, why.Portuguese);
             }

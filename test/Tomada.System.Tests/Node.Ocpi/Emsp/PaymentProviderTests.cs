@@ -218,6 +218,10 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     public async Task A_plan_that_gives_no_exact_tariff_is_rejected_or_stops_the_starts()
     {
         await ConnectAsync("2.2.1");
+        await Own.SubmitAsync(new PutEvse(
+            new(Own.Company, "ac-1"), new(Own.Company, "site"), new PublicKey(Digest.Of([8])),
+            [new Connector(1, ConnectorStandard.Iec62196T2, PowerType.Ac3Phase, 22_000)],
+            new(Own.Company, "day")));
         await SellAsync(30_000_000, more: OnlyDc);
         Assert.Contains("both AC and DC", await ControlAsync("plans/assigned", Assignment, 422));
         await SellAsync(30_000_000);
