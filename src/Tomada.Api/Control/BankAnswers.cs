@@ -44,7 +44,10 @@ public sealed record BankReviewAnswer(
 /// <param name="Rebate">Whether it pays a rebate or another adjustment. Such a payment is not on
 /// the ledger, and its number is always 1000.</param>
 /// <param name="Outside">Whether it pays the invoice of a roaming partner. `rebate` is then true
-/// too, because it is not on the ledger either.</param>
+/// too, because it is not on the ledger either. It needs no confirmation, so its step is `NONE`.
+/// </param>
+/// <param name="Expected">For such an invoice, its amount less the set-offs and the payments that
+/// were recorded only by hand.</param>
 public sealed record BankPaymentAnswer(
     string Reference,
     string ShortReference,
@@ -62,7 +65,8 @@ public sealed record BankPaymentAnswer(
     string? File,
     bool OffersPix,
     bool Rebate = false,
-    bool Outside = false);
+    bool Outside = false,
+    Money? Expected = null);
 
 /// <summary>An entry of the bank journal.</summary>
 /// <param name="Id">Its ID.</param>

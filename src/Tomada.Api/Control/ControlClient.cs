@@ -136,6 +136,10 @@ public sealed class ControlClient : IDisposable
             : await ReadAsync<OutsideAnswer>(response, ExitCodes.Failed, stop);
     }
 
+    public Task<OutsideAnswer> SetOutsideAsync(
+        SetOutsidePartiesRequest request, CancellationToken stop) =>
+        PostAsync<OutsideAnswer>("outside/parties", Json(request), stop);
+
     /// <summary>Gets the lines of a month's bills as CSV.</summary>
     public Task<byte[]> DriverBillFileAsync(
         string month, bool isRestored, CancellationToken stop) => GetBytesAsync(

@@ -56,6 +56,12 @@ internal sealed class BankExchange(CompanyNode node)
                 $"{name}: {Display.Count(each.Entries, "entry", "entries")}, {each.Added:N0} new");
         }
 
+        foreach (BankPaymentAnswer paid in import.Review.Payments
+            .Where(each => !isDryRun && each is { Outside: true, Result: "PAID" }))
+        {
+            Screen.Write($"{new MatchText(node.Names).Title(paid)}\n  Confirmed in your node.");
+        }
+
         int code = isDryRun ? Print(import.Review, isDryRun) : await SubmitAsync(null);
         bool isAllRead = sent.Length == files.Length && import.Files.All(x => x.Rejection is null);
         return isAllRead ? code : ExitCodes.Usage;
@@ -68,9 +74,8 @@ internal sealed class BankExchange(CompanyNode node)
         foreach ((BankPaymentAnswer match, string? failure) in answer.Submitted)
         {
             string done = match.IsIncoming ? "Confirmed" : "Reported";
-            string where = match.Outside ? "in your node" : "to the partner";
             Screen.Write($"{text.Title(match)}\n" + (failure is null
-                ? $"  {done} {(match.Rebate ? where : "on the ledger")}."
+                ? $"  {done} {(match.Rebate ? "to the partner" : "on the ledger")}."
                 : $"  Not {done.ToLowerInvariant()}: {failure}"));
         }
 

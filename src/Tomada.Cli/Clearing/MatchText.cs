@@ -108,7 +108,7 @@ internal sealed class MatchText(CompanyNames names, bool isDryRun = false)
 
     private string Result(BankPaymentAnswer match)
     {
-        Money owed = match.Payment.Amount;
+        Money owed = match.Expected ?? match.Payment.Amount;
         return match.Result switch
         {
             "PENDING" => "The bank has announced a transfer, but has not booked it yet.",
@@ -123,7 +123,7 @@ internal sealed class MatchText(CompanyNames names, bool isDryRun = false)
                 + "missing. Later entries are added to it.",
             "RETURNED" => "RETURNED: the money went back to the payer."
                 + (match.Booked.Amount > 0 ? $" {match.Booked} did not go back." : "")
-                + (match.Payment.State == Ledger.PaymentState.Confirmed
+                + (match is { Payment.State: Ledger.PaymentState.Confirmed, Outside: false }
                     ? " The payment is already confirmed, so settle this outside the ledger."
                     : ""),
             "FEE_DEDUCTED" => "FEE DEDUCTED: the full amount was sent, but a bank kept a fee. If "

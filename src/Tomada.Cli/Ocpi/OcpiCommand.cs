@@ -11,6 +11,7 @@ internal static class OcpiCommand
         ConnectionOutput.List(),
         CheckConnection.Create(),
         ConnectionCommands.Set(),
+        PartnerTaxCommand.Create(),
         ConnectionOutput.Trace(),
         ProblemCommands.Problems(),
         ProblemCommands.Resolve(),

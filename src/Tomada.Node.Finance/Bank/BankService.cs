@@ -36,8 +36,9 @@ internal sealed class BankService(
         set;
     }
 
-    /// <summary>Records that one of those has arrived.</summary>
-    public Func<PaymentReference, Task>? ConfirmOutside { get; set; }
+    /// <summary>Gets what the saved journal shows about those, before the next request runs.
+    /// </summary>
+    public Func<IEnumerable<PaymentMatch>, Task>? RecordOutside { get; set; }
 
     public Task<T> RunAsync<T>(Func<BankSession, T> work, CancellationToken stop) =>
         RunAsync(session => Task.FromResult(work(session)), saves: true, stop);
@@ -52,16 +53,20 @@ internal sealed class BankService(
         await _running.Writer.WriteAsync(true, stop);
         try
         {
+            // A request that began before the partners were listed knows nothing about them.
+            var record = RecordOutside ?? (_ => Task.CompletedTask);
             BankLedger ledger = await ReadLedgerAsync(stop);
             return await Task.Run(
                 async () =>
                 {
                     using BankJournal journal = new(store.DataDirectory);
-                    T result = await work(new BankSession(journal, ledger, LoadAccounts()));
+                    BankSession session = new(journal, ledger, LoadAccounts());
+                    T result = await work(session);
                     if (saves)
                     {
                         journal.Save();
                         Saved?.Invoke();
+                        await record(ledger.Outside.Count == 0 ? [] : session.Match().Payments);
                     }
 
                     return result;
@@ -112,12 +117,6 @@ internal sealed class BankService(
     private async Task<string?> SubmitAsync(
         PaymentMatch match, bool isPortuguese, CancellationToken stop)
     {
-        if (match.Own.IsOutside)
-        {
-            await ConfirmOutside!(match.Own.Reference);
-            return null;
-        }
-
         if (match.Own.Reference.IsRebate)
         {
             adjustments.MarkPaid(match.Own.Reference.ToString(), match.Own.Payment.Amount);

@@ -37,7 +37,8 @@ internal static class BankViews
             match.Orders.LastOrDefault(each => each.Group is not null)?.File,
             offersPix,
             own.Reference.IsRebate,
-            own.IsOutside);
+            own.IsOutside,
+            own.IsOutside ? match.Expected : null);
     }
 
     public static BankEntryAnswer Of(UnmatchedEntry unmatched, string network) =>

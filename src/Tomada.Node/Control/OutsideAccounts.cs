@@ -2,6 +2,7 @@ using Tomada.Charging;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Agreements;
+using Tomada.Node.Bank;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Ocpi.Emsp;
@@ -19,11 +20,15 @@ namespace Tomada.Node.Control;
 /// Gives what eMSPs outside the network owe to the invoices, the statements, bank matching and the
 /// list of things to do. Thread-safe.
 /// </summary>
-internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, DriverBills bills)
+internal sealed class OutsideAccounts(
+    LedgerClient ledger, EmspService emsp, DriverBills bills, BankService bank)
 {
     private const string Page = "finance/partners";
 
     private volatile HealthFinding[] _duties = [];
+
+    // It has an entry for each closed debt that RecordAsync has seen.
+    private volatile Dictionary<(CompanyId, int, Currency), long> _setOffs = [];
 
     /// <summary>The current month; null if staff have closed it early.</summary>
     public int? OpenMonth => bills.Current.Number is var month
@@ -41,10 +46,33 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
 
     public bool IsOverdue(OutsideDebt debt) => DeadlineOf(debt)?.Until < ledger.Now();
 
+    /// <summary>Returns the minor units of its paid part that are a set-off.</summary>
+    public long SetOffOf(OutsideDebt debt) => _setOffs.GetValueOrDefault(KeyOf(debt));
+
     public async Task<List<OutsideDebt>> ListDebtsAsync(CancellationToken ct)
     {
         await bills.CloseOutsideAsync(bills.Current.Plus(-1), ct);
-        return emsp.Bills.Read(rows => rows.Outside.ListDebts());
+        return ReadDebts();
+    }
+
+    /// <summary>Lists the debts with the set-offs that a start or a month's end has brought. It can
+    /// wait for the bank journal, so no request on that may call it.</summary>
+    public async Task<List<OutsideDebt>> ListSettledAsync(CancellationToken ct)
+    {
+        List<OutsideDebt> debts = await ListDebtsAsync(ct);
+        if (debts.Exists(each => each.ClosedAt is not null && !_setOffs.ContainsKey(KeyOf(each))))
+        {
+            try
+            {
+                await bank.RunAsync(_ => true, ct);
+            }
+            catch (ControlProblemException)
+            {
+                // The bank's routes report why they fail. Until then, the stored sums stand.
+            }
+        }
+
+        return ReadDebts();
     }
 
     /// <summary>Closes the current month early. Later sessions belong to the next one.</summary>
@@ -90,16 +118,32 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
         where same.Count() == 1
         select (same.Key, ToPayment(same.Single()))).ToDictionary();
 
-    /// <summary>Records that bank entries have paid the rest of a payment.</summary>
-    public async Task ConfirmAsync(PaymentReference reference)
+    /// <summary>Derives what is paid from the bank's entries, the amounts that staff have recorded
+    /// and the credit notes, and stores each change.</summary>
+    public async Task RecordAsync(IEnumerable<PaymentMatch> matches)
     {
-        CancellationToken ct = CancellationToken.None;
-        OutsideDebt debt = await RequireAsync($"{reference}", ct);
-        await emsp.Bills.WriteAsync(rows => rows.Outside.Save(debt with { Paid = debt.Total }), ct);
-        await RefreshAsync(ct);
+        var received = matches.Where(each => each.Own.IsOutside).ToDictionary(
+            x => (x.Own.Partner, x.Own.Id.Period, x.Booked.Currency), x => x.Received);
+        var settled = Settle(ReadDebts(), received);
+        if (settled.Exists(each => each.Paid != each.Debt.Paid))
+        {
+            // Staff may have recorded an amount meanwhile, so the write reads the debts again.
+            settled = await emsp.Bills.WriteAsync(
+                rows =>
+                {
+                    var all = Settle(rows.Outside.ListDebts(), received);
+                    all.FindAll(each => each.Paid != each.Debt.Paid)
+                        .ForEach(each => rows.Outside.Save(each.Debt with { Paid = each.Paid }));
+                    return all;
+                },
+                CancellationToken.None);
+        }
+
+        _setOffs = settled.ToDictionary(each => KeyOf(each.Debt), each => each.SetOff);
+        FindDuties();
     }
 
-    /// <summary>Records the settled part of a payment; null for all of it.</summary>
+    /// <summary>Records by hand what was paid or refunded; null for all of it.</summary>
     /// <exception cref="ControlProblemException">The reference or the amount is wrong.</exception>
     public async Task SettleAsync(string reference, Money? paid, CancellationToken ct)
     {
@@ -113,15 +157,53 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
                 $"O valor deve estar entre zero e {total}, mas é {amount}.");
         }
 
-        debt = debt with { Paid = amount, ByHand = amount.Amount, ByHandAt = ledger.WallNow() };
-        await emsp.Bills.WriteAsync(rows => rows.Outside.Save(debt), ct);
-        await RefreshAsync(ct);
+        await emsp.Bills.WriteAsync(
+            rows => rows.Outside.Save(rows.Outside.ListDebts().First(x => KeyOf(x) == KeyOf(debt))
+                with { ByHand = amount.Amount, ByHandAt = ledger.WallNow() }),
+            ct);
+        await bank.RunAsync(_ => true, CancellationToken.None);
+    }
+
+    /// <summary>Books the parties' open month, and optionally a closed one, under their present
+    /// tax treatment. It cannot be canceled, so that no month is left with both.</summary>
+    public async Task RebookAsync(CompanyId[] ids, int? corrected)
+    {
+        foreach (OutsideParty party in emsp.Outside.List().Where(each => ids.Contains(each.Id)))
+        {
+            await emsp.Outside.ApplyTreatmentAsync(party, corrected);
+        }
+
+        await bills.CatchUpAsync(CancellationToken.None);
     }
 
     /// <summary>Reads the duties from the disk, which a health check must not do.</summary>
     public async Task RefreshAsync(CancellationToken ct)
     {
-        List<OutsideDebt> unpaid = (await ListDebtsAsync(ct)).FindAll(x => x.Unpaid.Amount != 0);
+        await ListSettledAsync(ct);
+        FindDuties();
+    }
+
+    private static (CompanyId, int, Currency) KeyOf(OutsideDebt debt) =>
+        (debt.Party, debt.Period, debt.Total.Currency);
+
+    private static List<(OutsideDebt Debt, Money Paid, long SetOff)> Settle(
+        List<OutsideDebt> debts, Dictionary<(CompanyId, int, Currency), long> received) =>
+    [
+        .. from debt in debts
+           where debt.ClosedAt is not null
+           group (Debt: debt, Paid: received.GetValueOrDefault(KeyOf(debt), debt.ByHand))
+               by (debt.Party, debt.Total.Currency) into same
+           from each in same.Zip(
+               SetOffs.Spread([.. same.Select(x => x.Debt.Total.Amount - x.Paid)]))
+           let paid = new Money(each.First.Paid + each.Second, same.Key.Currency)
+           select (each.First.Debt, paid, each.Second),
+    ];
+
+    private List<OutsideDebt> ReadDebts() => emsp.Bills.Read(rows => rows.Outside.ListDebts());
+
+    private void FindDuties()
+    {
+        List<OutsideDebt> unpaid = ReadDebts().FindAll(each => each.Unpaid.Amount != 0);
         var owed = unpaid.ToLookup(x => (x.Party, x.Total.Currency), x => x.Unpaid.Amount);
         _duties =
         [
@@ -162,7 +244,8 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
             return Describe(
                 "refundPartner", -debt.Unpaid,
                 $"You owe the roaming partner {debt.Party} {-debt.Unpaid} for period "
-                    + $"{debt.Period}. Set it off or refund it, and mark it as settled.");
+                    + $"{debt.Period}. It is set off against its next invoice. If you refund it "
+                    + "instead, mark it as settled.");
         }
 
         return IsOverdue(debt)
@@ -182,7 +265,7 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
     private OwnPayment ToPayment(OutsideDebt debt)
     {
         PaymentState open = IsOverdue(debt) ? PaymentState.Overdue : PaymentState.Instructed;
-        bool isPaid = debt.Unpaid.Amount == 0;
+        bool isPaid = debt.Unpaid.Amount <= 0;
         Payment payment = new(
             OwnAdjustment.PaymentNumber, debt.Party, ledger.Self, debt.Total,
             isPaid ? PaymentState.Confirmed : open, isPaid ? ReferenceOf(debt).Hash : null);
@@ -190,6 +273,7 @@ internal sealed class OutsideAccounts(LedgerClient ledger, EmspService emsp, Dri
         {
             IsOutside = true,
             ByHand = new(debt.ByHand, DayOf(debt.ByHandAt)),
+            SetOff = SetOffOf(debt),
         };
     }
 

@@ -30,7 +30,7 @@ internal sealed class OutsideEndpoints(
             context => self().ListAsync(context.RequestAborted));
         routes.Post(
             new("/outside/parties", "setOutsideParties", StaffRole.Money,
-                "Enable or disable eMSPs of a roaming partner, or set their plan or limit."),
+                "Enable or disable eMSPs of a roaming partner, or set their plan, limit or tax."),
             (SetOutsidePartiesRequest request, HttpContext context) =>
                 self().SetAsync(request, context));
         routes.Post(
@@ -53,9 +53,13 @@ internal sealed class OutsideEndpoints(
                 "party", text ?? "", "one of this partner's parties, such as FR-ABC",
                 "uma empresa deste parceiro, como FR-ABC");
 
+    /// <summary>Returns a part of a total. A surplus appears only in the party's balance.</summary>
+    private static Money Limit(long part, Money total) => new(
+        Math.Clamp(part, Math.Min(0, total.Amount), Math.Max(0, total.Amount)), total.Currency);
+
     private async Task<OutsideAnswer> ListAsync(CancellationToken ct)
     {
-        List<OutsideDebt> debts = await accounts.ListDebtsAsync(ct);
+        List<OutsideDebt> debts = await accounts.ListSettledAsync(ct);
         ILookup<CompanyId, Money> unpaid = (
             from debt in debts
             group debt.Unpaid.Amount by (debt.Party, debt.Total.Currency) into same
@@ -67,20 +71,22 @@ internal sealed class OutsideEndpoints(
             [
                 .. from party in emsp.Outside.List()
                    let holder = PlanRows.Driver + BackendUse.LabelOf(party.Connection, party.Id)
+                   let tax = emsp.Outside.FindTreatment(party.Id)
                    select new OutsidePartyAnswer(
                        party.Connection, party.Id.Value, party.OffSince is null, party.HubStatus,
                        emsp.Plans.Read(rows => rows.FindName(holder)), party.Limit,
-                       [.. unpaid[party.Id]]),
+                       [.. unpaid[party.Id]], tax.IsReverseCharged, tax.IsChosen),
             ],
             [
                 .. from debt in debts
                    let due = accounts.DeadlineOf(debt)
                    where due is not null && (debt.Period >= first || debt.Unpaid.Amount != 0)
                    let open = accounts.IsOverdue(debt) ? "OVERDUE" : "DUE"
+                   let paid = Limit(debt.Paid.Amount, debt.Total)
                    select new OutsidePaymentAnswer(
                        $"{accounts.ReferenceOf(debt)}", debt.Party.Value, debt.Period, debt.Total,
-                       debt.Paid, due.Until, debt.Unpaid.Amount == 0 ? "PAID" : open,
-                       BankViews.Day(due.Day)),
+                       paid, due.Until, paid == debt.Total ? "PAID" : open, BankViews.Day(due.Day),
+                       Limit(accounts.SetOffOf(debt), debt.Total)),
             ],
             emsp.Bills.Read(rows => rows.Outside.ListClosed()),
             accounts.OpenMonth);
@@ -126,6 +132,16 @@ internal sealed class OutsideEndpoints(
                 "limit", $"{limit}", "an amount above zero", "um valor maior que zero");
         }
 
+        // This also closes a month that has just ended, whose sales must keep their tax.
+        await accounts.ListDebtsAsync(context.RequestAborted);
+        if (request.CorrectMonth is { } month
+            && !emsp.Bills.Read(rows => rows.Outside.ListClosed()).Contains(month))
+        {
+            throw ControlProblem.Invalid(
+                "correctMonth", $"{month}", "a closed month with sales, such as 202701",
+                "um mês fechado com vendas, como 202701");
+        }
+
         CompanyId[] ids = [.. request.Parties.Select(each => ReadParty(to, each)).Distinct()];
         StaffGuard.SetLogSubject(
             context, $"{to.Name} {(ids is [var only] ? only.Value : $"{ids.Length} parties")}");
@@ -143,6 +159,11 @@ internal sealed class OutsideEndpoints(
         if (request.Plan is not null)
         {
             ocpi.Bridge.Context.Partners.Announce(partner, PartnerChange.Configured);
+        }
+
+        if (request is not { ReverseCharge: null, CorrectMonth: null })
+        {
+            await accounts.RebookAsync(ids, request.CorrectMonth);
         }
 
         await accounts.RefreshAsync(context.RequestAborted);
@@ -186,6 +207,11 @@ internal sealed class OutsideEndpoints(
             OffSince = isOn ? null : party.OffSince ?? ledger.Now(),
             Limit = request.NoLimit == true ? null : request.Limit ?? party.Limit,
         });
+        if (request.ReverseCharge is { } applies)
+        {
+            rows.Parties.SetReverseCharge(id, applies);
+        }
+
         string holder = PlanRows.Driver + BackendUse.LabelOf(to.Name, id);
         if (request.Plan is { } plan && plan != (rows.Plans.FindName(holder) ?? ""))
         {

@@ -46,11 +46,15 @@ internal static class InvoiceChecks
         {
             yield return t[
                 "It charges VAT to a company in another EU country, where reverse charge normally "
-                + "applies. Ask your tax adviser. The network rule for reverse charge changes only "
-                + "later charges.",
+                + "applies. Ask your tax adviser. ",
                 "Ela cobra IVA de uma empresa de outro país da UE, caso em que normalmente vale a "
-                + "autoliquidação. Consulte seu contador. A regra de autoliquidação da rede só "
-                + "altera cobranças futuras."];
+                + "autoliquidação. Consulte seu contador. "] + (invoice.Charges.Key.IsOutside
+                ? t[
+                    "To correct it, set the partner's tax treatment for this month.",
+                    "Para corrigi-la, defina o tratamento fiscal do parceiro para este mês."]
+                : t[
+                    "The network rule for reverse charge changes only later charges.",
+                    "A regra de autoliquidação da rede só altera cobranças futuras."]);
         }
 
         if (invoice.HasEndpoints && PeppolRules.FindUnmet(invoice, t) is { } rule)

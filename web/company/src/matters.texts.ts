@@ -114,8 +114,8 @@ export const t = texts({
     'Confira com seus parceiros as taxas antigas de não comparecimento, pois o histórico deste nó tem uma lacuna',
   ],
   'do.refundPartner': [
-    'Set off or refund {amount} to the roaming partner {company}',
-    'Abata ou devolva {amount} ao parceiro de roaming {company}',
+    'Refund {amount} to the roaming partner {company}, or leave it for its next invoice',
+    'Devolva {amount} ao parceiro de roaming {company} ou deixe para a próxima fatura',
   ],
   'do.partnerNearLimit': [
     'The roaming partner {company} owes {amount}, and is near its limit',

@@ -128,7 +128,7 @@ internal sealed class SessionFollower(
             ? last
             : null;
         JsonObject? next = wanted?.Invoke(cdrs.Count(x => x.Charge == key && !x.IsCredit));
-        if (live is not null && next is not null && Billed(live.Body) == Billed(next))
+        if (live is not null && next is not null && json.BillsSame(live.Body, next))
         {
             return;
         }

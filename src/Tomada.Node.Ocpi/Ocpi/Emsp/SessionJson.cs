@@ -33,6 +33,19 @@ internal sealed class SessionJson(
 
     public static string IdOf(CompanyId cpo, LegId leg) => OutgoingIds.Of(cpo, $"session/{leg}");
 
+    /// <summary>Returns whether the backend would see the same amounts in two CDRs. OCPI 2.1.1 has
+    /// no tax, so a partner would take a CDR that differs only in that for a second sale.</summary>
+    public bool BillsSame(JsonObject one, JsonObject other)
+    {
+        string total = connection is { IsOutside: true, HasCreditCdrs: false }
+            ? "excl_vat"
+            : "incl_vat";
+        return Read(new(one)) == Read(new(other));
+
+        (decimal, decimal) Read(OcpiFields cdr) =>
+            (cdr.Number("total_energy"), cdr.Object("total_cost").Number(total));
+    }
+
     /// <summary>Returns a credit CDR, which has the data of the original.</summary>
     public JsonObject Credit(IssuedCdr original)
     {

@@ -34,7 +34,7 @@ internal sealed class EmspStore : IDisposable
             SessionRows.Schema, SessionRows.BackendChanges, TermsRows.Schema, PlanRows.Schema,
             BillRows.Schema, SessionRows.Days, SessionRows.AdHoc,
             OutsidePartyRows.Schema + OutsideLineRows.Schema, OutsideLineRows.PaidByHand,
-            JournalRows.Schema);
+            JournalRows.Schema, OutsidePartyRows.TaxTreatment);
 
     /// <inheritdoc cref="WriteQueue.Closed"/>
     public Task Closed => _writes.Closed;

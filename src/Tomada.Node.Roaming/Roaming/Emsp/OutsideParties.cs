@@ -2,6 +2,7 @@ using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Primitives;
+using Tomada.Settlement.Invoices;
 
 namespace Tomada.Node.Roaming.Emsp;
 
@@ -30,15 +31,53 @@ internal sealed class OutsideParties(HandlerLedger ledger, EmspStore store)
             : (request, why);
     }
 
-    /// <summary>Fixes the network's rule of reverse charge for a new session.</summary>
-    public static BackendUse? PinTax(HandlerLedger ledger, BackendUse? use) =>
-        use is { Payer: { } payer, IsReverseCharged: null }
-            ? use with
+    /// <summary>Gives a session its payer's tax treatment. One that is billed again keeps its own.
+    /// </summary>
+    public static BackendUse? AddTreatment(
+        HandlerLedger ledger, SessionRows rows, BackendUse? use, BackendUse? earlier = null)
+    {
+        if (use?.Payer is not { } payer)
+        {
+            return use;
+        }
+
+        bool? kept = earlier?.Payer == payer ? earlier.IsReverseCharged : null;
+        return use with { IsReverseCharged = kept ?? IsReverseCharged(ledger, rows, payer) };
+    }
+
+    /// <summary>Returns a party's tax treatment, and whether staff have chosen it.</summary>
+    public (bool IsReverseCharged, bool IsChosen) FindTreatment(CompanyId id) => store.Read(rows =>
+        (IsReverseCharged(ledger, rows, id), rows.Parties.FindReverseCharge(id) is not null));
+
+    /// <summary>Gives a party's tax treatment to its sessions that no closed month has. Storing a
+    /// session books it again and corrects its CDR. It can always be repeated.</summary>
+    /// <param name="party">The party, as one connection reaches it.</param>
+    /// <param name="corrected">A closed month whose sales get the treatment too.</param>
+    public async Task ApplyTreatmentAsync(OutsideParty party, int? corrected)
+    {
+        long after = 0;
+        while (store.Read(rows => rows.Parties.ListSessions(party, after)) is [_, ..] page)
+        {
+            after = page[^1].Number;
+            await WriteAsync(rows =>
             {
-                IsReverseCharged =
-                    ReverseCharging.Applies(ledger.State().Rules, payer, ledger.Self),
-            }
-            : use;
+                bool applies = IsReverseCharged(ledger, rows, party.Id);
+                int closed = rows.Bills.Outside.FindClosed();
+                foreach (DriverSession session in
+                    from each in page
+                    let line = rows.Bills.Outside.FindLast(each.Leg)
+                    where line is not { Corrects: null } || line.Period > closed
+                        || line.Period == corrected
+                    let found = rows.Find(each.Leg)
+                    where found?.Backend is { } use && (use.IsReverseCharged ?? false) != applies
+                    select found)
+                {
+                    BackendUse use = session.Backend! with { IsReverseCharged = applies };
+                    rows.Put(session with { Backend = use }, ledger.Now());
+                }
+            });
+        }
+    }
 
     /// <summary>Returns whether a session without a line may have got one that a restore has lost.
     /// Staff may have billed a session without a payer to a partner's card.</summary>
@@ -92,4 +131,11 @@ internal sealed class OutsideParties(HandlerLedger ledger, EmspStore store)
             return true;
         },
         CancellationToken.None);
+
+    /// <summary>Without a choice, the two countries decide. Members that have voted for reverse
+    /// charge expect it across every border, and the others only within the EU.</summary>
+    private static bool IsReverseCharged(HandlerLedger ledger, SessionRows rows, CompanyId id) =>
+        rows.Parties.FindReverseCharge(id)
+        ?? (EuVat.CrossesBorder([ledger.Self.CountryCode, id.CountryCode])
+            || ReverseCharging.Applies(ledger.State().Rules, id, ledger.Self));
 }

@@ -16,6 +16,12 @@ internal sealed class OutsidePartyRows(SqliteConnection db)
             PRIMARY KEY (connection, party)) STRICT, WITHOUT ROWID;
         """;
 
+    public const string TaxTreatment = """
+        ALTER TABLE outside_parties ADD COLUMN reverse_charge INTEGER;
+        CREATE INDEX outside_parties_tax ON outside_parties (party)
+            WHERE reverse_charge IS NOT NULL;
+        """;
+
     private const string Select =
         "SELECT connection, party, off_since_ms, unpaid_limit, hub_status FROM outside_parties";
 
@@ -42,12 +48,29 @@ internal sealed class OutsidePartyRows(SqliteConnection db)
     public OutsideParty Put(OutsideParty party)
     {
         db.Execute(
-            "INSERT OR REPLACE INTO outside_parties VALUES (?1, ?2, ?3, ?4, ?5)",
+            "INSERT OR REPLACE INTO outside_parties VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
             party.Connection, party.Id.Value, CardTables.OrNull(party.OffSince?.UnixMs),
             CardTables.OrNull(party.Limit is { } limit ? Money.Codec.Encode(limit) : null),
-            CardTables.OrNull(party.HubStatus));
+            CardTables.OrNull(party.HubStatus), CardTables.OrNull(FindReverseCharge(party.Id)));
         return party;
     }
+
+    /// <summary>Returns the choice of staff, or null. An eMSP gets one invoice, so all its
+    /// connections share the choice.</summary>
+    public bool? FindReverseCharge(CompanyId id) => db.Select(
+        "SELECT reverse_charge FROM outside_parties "
+            + "WHERE party = ?1 AND reverse_charge IS NOT NULL LIMIT 1",
+        row => (bool?)row.GetBoolean(0), id.Value).SingleOrDefault();
+
+    public void SetReverseCharge(CompanyId id, bool applies) => db.Execute(
+        "UPDATE outside_parties SET reverse_charge = ?2 WHERE party = ?1", id.Value, applies);
+
+    /// <summary>Lists a page of the sessions of a party's drivers, the oldest first.</summary>
+    public List<(long Number, LegId Leg)> ListSessions(OutsideParty party, long after) => db.Select(
+        "SELECT number, leg FROM sessions WHERE driver = ?1 AND number > ?2 "
+            + "ORDER BY number LIMIT ?3",
+        row => (row.GetInt64(0), LegId.Parse(row.GetString(1))),
+        BackendUse.LabelOf(party.Connection, party.Id), after, EmspLimits.BatchMax);
 
     /// <summary>Removes a party with its plan. What it owes stays.</summary>
     public void Remove(OutsideParty party)

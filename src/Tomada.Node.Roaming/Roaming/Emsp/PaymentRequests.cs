@@ -212,7 +212,8 @@ internal sealed class PaymentRequests(
         DriverSession session = new(
             voucher.Leg, [request.Offer.Evse], (int)Math.Clamp(powerW, 1, LedgerLimits.PowerWMax),
             now, signed, waiting.Card, final, Cdr: known?.Cdr,
-            Backend: OutsideParties.PinTax(ledger, waiting.Backend), AcceptedRequest: waiting.Id)
+            Backend: OutsideParties.AddTreatment(ledger, rows, waiting.Backend, known?.Backend),
+            AcceptedRequest: waiting.Id)
         {
             Driver = waiting.Driver,
             Plan = known is { IsAuthorizedHere: true } || waiting.Backend is { Payer: null }

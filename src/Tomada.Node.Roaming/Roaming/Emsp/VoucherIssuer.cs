@@ -319,7 +319,7 @@ internal sealed class VoucherIssuer(
             Request = request.Request,
             Quote = request.Quote,
             Plan = request.Plan,
-            Backend = OutsideParties.PinTax(ledger, request.Backend),
+            Backend = OutsideParties.AddTreatment(ledger, rows, request.Backend),
             Stop = request.Stop,
             Cdr = earlier?.Standing is null ? null : rows.Find(voucher.Leg)!.Cdr,
         };

@@ -58,8 +58,8 @@ internal static class FinanceFeature
     {
         OutsideAccounts accounts = ActivatorUtilities.CreateInstance<OutsideAccounts>(node);
         BankService bank = node.GetRequiredService<BankService>();
-        bank.ConfirmOutside = accounts.ConfirmAsync;
         bank.ListOutside = accounts.ListPaymentsAsync;
+        bank.RecordOutside = accounts.RecordAsync;
         TimeSpan period = HealthLimits.InvoicesPeriod;
         Supervisor tasks = node.GetRequiredService<Supervisor>();
         Worker debts =

@@ -86,12 +86,25 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
     }
 
     /// <summary>Returns the payments' amounts, less what staff have recorded by hand if the entry
-    /// equals the sum of the rest.</summary>
+    /// equals the sum of the rest. One outside eMSP's invoices take any sum, because its balance is
+    /// the same however that is split.</summary>
     private static (OwnPayment, long)[] ListOwed(BankEntry entry, OwnPayment[] payments)
     {
         (OwnPayment Payment, long Amount)[] rest =
             [.. payments.Select(x => (x, x.Payment.Amount.Amount - x.ByHand.Amount))];
         long value = Math.Abs(ValueOf(entry, payments[0].Payment.Amount.Currency) ?? 0);
+        if (payments.All(x => x.IsOutside && x.Partner == payments[0].Partner)
+            && entry.BatchCount is not > 1)
+        {
+            for (int i = 0; i < rest.Length; i++)
+            {
+                rest[i].Amount = i == rest.Length - 1 ? value : Math.Min(value, rest[i].Amount);
+                value -= rest[i].Amount;
+            }
+
+            return rest;
+        }
+
         return rest.All(x => x.Amount > 0) && rest.Sum(x => (decimal)x.Amount) == value
             ? rest
             : [.. payments.Select(each => (each, each.Payment.Amount.Amount))];

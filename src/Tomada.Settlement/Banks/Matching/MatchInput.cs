@@ -22,6 +22,10 @@ public sealed record OwnPayment(
     /// <summary>What staff have recorded as settled, if such an eMSP pays it.</summary>
     public SettledByHand ByHand { get; init; }
 
+    /// <summary>The minor units that such an eMSP's credits cover. They are negative if a surplus
+    /// of this payment covers its other invoices.</summary>
+    public long SetOff { get; init; }
+
     /// <summary>The partner's name on the ledger.</summary>
     public string? PartnerName { get; init; }
 

@@ -181,6 +181,10 @@ public sealed record PaymentMatch(OwnPayment Own, MatchResult Result, Money Book
     /// <summary>The minor units that were settled without any of the entries.</summary>
     public long SettledElsewhere { get; init; }
 
+    /// <summary>The minor units that the entries and the amount recorded by hand have paid.
+    /// </summary>
+    public long Received { get; init; } = Own.ByHand.Amount;
+
     /// <summary>What the entries must add up to.</summary>
     public Money Expected =>
         Own.Payment.Amount with { Amount = Own.Payment.Amount.Amount - SettledElsewhere };

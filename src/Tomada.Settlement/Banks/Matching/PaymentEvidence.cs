@@ -30,7 +30,10 @@ internal static class PaymentEvidence
             Money.AmountMax);
         IEnumerable<EntryShare> listed =
             [.. forward.Counted, .. back.Counted, .. booked.Except(clear), .. pending];
-        long elsewhere = own.ByHand.Beyond(forward.Counted);
+        long byHand = own.ByHand.Beyond(forward.Counted);
+        long elsewhere = byHand + Math.Clamp(
+            own.Payment.Amount.Amount - net - byHand, Math.Min(0, own.SetOff),
+            Math.Max(0, own.SetOff));
         if (net + elsewhere >= own.Payment.Amount.Amount)
         {
             // The payment looks complete, so whatever could still reduce it needs a decision.
@@ -49,12 +52,25 @@ internal static class PaymentEvidence
                     .ThenBy(each => each.Entry.Id, StringComparer.Ordinal),
             ],
             SettledElsewhere = elsewhere,
+            Received = SumReceived(own, net, byHand, [.. booked.Except(clear), .. pending]),
             Transfers = forward.Counted.Count,
             Returns = back.Counted.Count,
             IsCountUncertain = forward.IsUncertain || back.IsUncertain,
             HasPending = pending.Length > 0,
         };
         return match with { Result = ResultOf(match) };
+    }
+
+    /// <summary>An entry that may be a return keeps a payment open until a person decides, but it
+    /// neither reopens one nor undoes what staff have recorded.</summary>
+    private static long SumReceived(OwnPayment own, long net, long byHand, EntryShare[] unsure)
+    {
+        long total = own.Payment.Amount.Amount;
+        decimal doubted = own.Payment.IsOpen ? unsure.Sum(x => Math.Min(0m, x.Amount)) : 0;
+        decimal sum = Math.Max(net + byHand + doubted, Math.Min(net + byHand, own.ByHand.Amount));
+
+        // Only the bank proves a surplus, and staff clear it by marking the payment as settled.
+        return (long)Math.Clamp(sum, 0, own.ByHand.Amount == total ? total : Math.Max(total, net));
     }
 
     private static MatchResult ResultOf(PaymentMatch match)

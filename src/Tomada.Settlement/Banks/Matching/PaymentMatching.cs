@@ -112,7 +112,7 @@ public static class PaymentMatching
     private static MatchStep StepOf(PaymentMatch match, MatchInput input)
     {
         OwnPayment own = match.Own;
-        if (!IsPaid(match) || !own.Payment.IsOpen)
+        if (!IsPaid(match) || !own.Payment.IsOpen || own.IsOutside)
         {
             return MatchStep.None;
         }
@@ -122,7 +122,7 @@ public static class PaymentMatching
             return own.IsReported ? MatchStep.None : MatchStep.Report;
         }
 
-        return own.Payment.ReferenceHash is not null || input.ConfirmsWithoutReport || own.IsOutside
+        return own.Payment.ReferenceHash is not null || input.ConfirmsWithoutReport
             ? MatchStep.Confirm
             : MatchStep.AwaitReport;
     }

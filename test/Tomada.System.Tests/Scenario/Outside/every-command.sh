@@ -353,6 +353,7 @@ ocpi() {
   soon 'EVSE' tomada company list "${c[@]}"
   ok '\{' tomada ocpi check main --json "${c[@]}"
   ok 'main' tomada ocpi set main --send-nulls "${c[@]}"
+  rejected 'no roaming partner' tomada ocpi tax main FR-ABC --treatment charged "${c[@]}"
   ok 'credentials' tomada ocpi trace main --bodies "${c[@]}"
   ok '' tomada ocpi problems --json "${c[@]}"
   rejected '999' tomada ocpi resolve dismiss 999 "${c[@]}"

@@ -23,6 +23,64 @@ public sealed class SettledByHandTests
         Assert.Equal(result, bank[TestBank.One].Result);
     }
 
+    [Theory]
+    [InlineData(0, 95, 0, 95)]
+    [InlineData(0, 95, -95, 0)]
+    [InlineData(0, 95, 25, 120)]
+    [InlineData(30, 0, 0, 30)]
+    [InlineData(30, 30, 0, 30)]
+    [InlineData(30, 30, -30, 0)]
+    [InlineData(30, 0, 50, 80)]
+    [InlineData(30, 0, 100, 100)]
+    [InlineData(100, 60, 60, 100)]
+    public void What_was_received_counts_each_transfer_once(
+        int recorded, int earlier, int later, int received)
+    {
+        using TestBank bank = new() { ByHand = new(100 * recorded, new DateOnly(2026, 12, 10)) };
+        Booking[] both = [new(earlier, TestBank.One, "1", 9), new(later, TestBank.One, "2", 20)];
+
+        bank.Import([.. both.Where(each => each.Amount != 0), new(1, "Interest", "3")]);
+
+        Assert.Equal(100 * received, bank.Session.Match().Payments[0].Received);
+    }
+
+    [Fact]
+    public void A_possible_return_withholds_a_transfer_until_it_is_dismissed()
+    {
+        using TestBank bank = new();
+        bank.Import([new Booking(100, TestBank.One, "1", 9), new(-100, "Other", "2", 11)]);
+        Assert.Equal(0, bank.Session.Match().Payments[0].Received);
+
+        bank.Decide("DISMISS", bank[TestBank.One].Entries[^1].Id);
+
+        Assert.Equal(10_000, bank.Session.Match().Payments[0].Received);
+    }
+
+    [Theory]
+    [InlineData(20, 80, "PAID")]
+    [InlineData(20, 100, "PAID")]
+    [InlineData(20, 79, "UNDERPAID")]
+    [InlineData(-20, 120, "PAID")]
+    [InlineData(-20, 121, "OVERPAID")]
+    public void A_transfer_may_allow_for_a_set_off(int setOff, int amount, string result)
+    {
+        using TestBank bank = new() { IsOutside = true, SetOff = 100 * setOff };
+
+        bank.Import(new Booking(amount, TestBank.One, "1"));
+
+        Assert.Equal((result, "NONE"), (bank[TestBank.One].Result, bank[TestBank.One].Step));
+    }
+
+    [Fact]
+    public void A_partner_pays_any_part_of_two_invoices_with_one_transfer()
+    {
+        using TestBank bank = new() { IsOutside = true };
+
+        bank.Import(new Booking(180, $"{TestBank.One} {TestBank.Two}", "1"));
+
+        Assert.Equal([10_000, 8_000, 0], bank.Session.Match().Payments.Select(x => x.Received));
+    }
+
     [Fact]
     public void A_recorded_transfer_that_the_bank_books_a_day_later_counts_once()
     {

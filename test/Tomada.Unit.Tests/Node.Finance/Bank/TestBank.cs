@@ -54,6 +54,10 @@ internal sealed class TestBank : IDisposable
 
     public SettledByHand ByHand { get; set; }
 
+    public bool IsOutside { get; set; }
+
+    public long SetOff { get; set; }
+
     public string Folder => _folder.Path;
 
     public BankSession Session => new(
@@ -62,8 +66,14 @@ internal sealed class TestBank : IDisposable
             "0123abcd", _self, Edition, s_closed, _payments.Keys.Select(each => PeriodOf(each)!),
             PeriodOf)
         {
-            Complete = (own, _) =>
-                own with { RestoredAtMs = RestoredAtMs, PayeeHold = PayeeHold, ByHand = ByHand },
+            Complete = (own, _) => own with
+            {
+                RestoredAtMs = RestoredAtMs,
+                PayeeHold = PayeeHold,
+                ByHand = ByHand,
+                IsOutside = IsOutside,
+                SetOff = SetOff,
+            },
         },
         Accounts);
 

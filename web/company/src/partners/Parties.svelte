@@ -10,8 +10,8 @@
   import { listOf } from '../ocpi/model';
   import Action from '../parts/Action.svelte';
   import type { Body } from '../routes';
-  import { cash, control, homeCurrency } from '../world';
-  import type { Party } from './api';
+  import { cash, control, homeCurrency, language } from '../world';
+  import { partnerMonthName, type Party } from './api';
   import { t } from './partners.texts';
   import PartyTable from './PartyTable.svelte';
 
@@ -23,6 +23,8 @@
 
   let added = $state('');
   let plan = $state<string | null>(null);
+  let reverseCharge = $state<boolean | null>(null);
+  let correctMonth = $state<number | null>(null);
   let typed = $state('');
   let code = $state(homeCurrency());
   const limit = $derived.by(() => {
@@ -34,6 +36,7 @@
   async function set(parties: string[], values: Omit<Body<'/outside/parties'>, 'connection' | 'parties'>) {
     await control.post('/outside/parties', { connection: connection.name, parties, ...values });
     added = '';
+    correctMonth = null;
     outside.refresh();
   }
 </script>
@@ -67,6 +70,32 @@
       </label>
     </Action>
   {/if}
+  <Action
+    label={$t('tax.set')}
+    meaning={$t('means.tax', { n })}
+    needs="money"
+    ready={n > 0 && reverseCharge !== null}
+    act={() => set(ids, { reverseCharge, correctMonth })}
+  >
+    <label class="field">
+      <span>{$t('tax')}</span>
+      <select bind:value={reverseCharge}>
+        <option value={false}>{$t('tax.charged')}</option>
+        <option value={true}>{$t('tax.reverse')}</option>
+      </select>
+      <small>{$t('tax.hint')}</small>
+    </label>
+    <label class="field">
+      <span>{$t('tax.correct')}</span>
+      <select bind:value={correctMonth}>
+        <option value={null}>{$t('tax.none')}</option>
+        {#each outside.data?.months ?? [] as month (month)}
+          <option value={month}>{partnerMonthName(month, $language)}</option>
+        {/each}
+      </select>
+      <small>{$t('tax.correct.hint')}</small>
+    </label>
+  </Action>
   <Action
     label={$t('limit.set')}
     meaning={$t('means.limit', { n })}

@@ -55,7 +55,9 @@
         <a href="#/finance/partners/invoices?month={row.period}">{partnerMonthName(row.period, $language)}</a>
       {:else if key === 'due'}{dayOf(row.dueOn, $language)}
       {:else if key === 'total'}{$cash(row.total)}
-      {:else if key === 'paid'}{$cash(row.paid)}
+      {:else if key === 'paid'}
+        {$cash(row.paid)}
+        {#if row.setOff?.amount}<br /><small class="soft">{$t('setOff', { amount: $cash(row.setOff) })}</small>{/if}
       {:else}
         <Badge text={$label(`state.${row.state}`)} tone={tones[row.state] ?? 'calm'} />
         <Settle payment={row} {changed} />

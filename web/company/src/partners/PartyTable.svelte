@@ -20,6 +20,7 @@
     { key: 'party', label: $t('party'), sortBy: nameOf },
     { key: 'state', label: $t('state'), sortBy: stateOf },
     change ? { key: 'plan', label: $t('plan') } : { key: 'connection', label: $t('connection') },
+    { key: 'tax', label: $t('tax') },
     { key: 'unpaid', label: $t('unpaid'), isNumber: true, sortBy: (row: Party) => row.unpaid[0]?.amount ?? 0 },
     { key: 'limit', label: $t('limit'), isNumber: true },
   ]);
@@ -47,6 +48,9 @@
       {#if isAtLimit(row)}<Badge text={$t('limit.reached')} tone="bad" />{/if}
     {:else if key === 'plan'}{visible(row.plan ?? $t('plan.same'))}
     {:else if key === 'connection'}<a href={partyLink(row.connection, row.party)}>{row.connection}</a>
+    {:else if key === 'tax'}
+      {$t(row.reverseCharge ? 'tax.reverse' : 'tax.charged')}
+      {#if !row.isTaxChosen}<small class="soft">{$t('tax.proposed')}</small>{/if}
     {:else if key === 'unpaid'}{row.unpaid.length === 0 ? '—' : row.unpaid.map((each) => $cash(each)).join(' · ')}
     {:else}{row.limit ? $cash(row.limit) : '—'}{/if}
   {/snippet}

@@ -14,7 +14,7 @@
   const { payment, booked, result } = $derived(match);
   const values = $derived({
     booked: $cash(booked),
-    difference: $cash({ ...booked, amount: Math.abs(booked.amount - payment.amount.amount) }),
+    difference: $cash({ ...booked, amount: Math.abs(booked.amount - (match.expected ?? payment.amount).amount) }),
   });
   const isStillReported = $derived(result === 'RETURNED' && match.hold === 'REPORTED');
 
