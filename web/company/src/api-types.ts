@@ -1836,6 +1836,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/invoices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the closed periods and partners' months that have invoices to issue.
+         * @description Role: `look`.
+         */
+        get: operations["listInvoiceDrafts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/invoices/{period}": {
         parameters: {
             query?: never;
@@ -3346,7 +3366,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Enable or disable eMSPs of a roaming partner, or set their plan or limit.
+         * Enable or disable eMSPs of a roaming partner, or set their plan, limit or tax.
          * @description Role: `money`.
          */
         post: operations["setOutsideParties"];
@@ -4175,10 +4195,12 @@ export interface components {
              */
             rebate: boolean;
             /**
-             * @description Whether it pays the invoice of a roaming partner. `rebate` is then true too, because it is not on the ledger either.
+             * @description Whether it pays the invoice of a roaming partner. `rebate` is then true too, because it is not on the ledger either. It needs no confirmation, so its step is `NONE`.
              * @default false
              */
             outside: boolean;
+            /** @description For such an invoice, its amount less the set-offs and the payments that were recorded only by hand. */
+            expected: null | components["schemas"]["Money"];
         };
         /** @description The result of comparing the bank journal with the ledger. */
         BankReview: {
@@ -5664,6 +5686,13 @@ export interface components {
             rounding: components["schemas"]["Money"];
             /** @description The sum of the three, which equals the charges on the ledger. */
             total: components["schemas"]["Money"];
+        };
+        /** @description The invoices that are not issued yet. */
+        InvoiceDrafts: {
+            /** @description The periods that have drafts, and then the months, the oldest first. */
+            items: components["schemas"]["PeriodDrafts"][];
+            /** @description False while the node cannot read the newest period or month. An older one that it cannot read, for example after pruning, is left out. */
+            complete: boolean;
         };
         /** @description The names of an invoice's files. */
         InvoiceFiles: {
@@ -7636,6 +7665,16 @@ export interface components {
             limit: null | components["schemas"]["Money"];
             /** @description What it owes in each currency, whether it is invoiced or not. */
             unpaid: components["schemas"]["Money"][];
+            /**
+             * @description Whether it is billed without tax, and accounts for the tax itself.
+             * @default false
+             */
+            reverseCharge: boolean;
+            /**
+             * @description False while `reverseCharge` is proposed from the two countries.
+             * @default false
+             */
+            isTaxChosen: boolean;
         };
         /** @description What an outside eMSP must pay for one closed month. */
         OutsidePayment: {
@@ -7650,7 +7689,7 @@ export interface components {
             period: number;
             /** @description The sum of its invoices. If it is negative, you owe a refund. */
             total: components["schemas"]["Money"];
-            /** @description The part that is settled. */
+            /** @description The part that is settled: by bank entries, by hand or by a set-off. */
             paid: components["schemas"]["Money"];
             /** @description When it becomes overdue. */
             due: components["schemas"]["Time"];
@@ -7658,6 +7697,8 @@ export interface components {
             state: string;
             /** @description The due date on its invoices, such as 2027-03-02. */
             dueOn: string;
+            /** @description The part of `paid` that was set off against the eMSP's other months. */
+            setOff: null | components["schemas"]["Money"];
         };
         /** @description The figures of the staff app's dashboard. */
         Overview: {
@@ -7869,6 +7910,21 @@ export interface components {
              * @default false
              */
             dryRun?: boolean;
+        };
+        /** @description A closed period that has drafts. */
+        PeriodDrafts: {
+            /**
+             * Format: int32
+             * @description Its number. For roaming partners, a month such as 202701.
+             */
+            period: number;
+            /** @description Whether it is such a month. */
+            outside: boolean;
+            /**
+             * Format: int32
+             * @description The number of its drafts, including those that have problems.
+             */
+            drafts: number;
         };
         /** @description A Pix code that pays one payment. */
         PixCode: {
@@ -8828,6 +8884,13 @@ export interface components {
             limit?: components["schemas"]["Money"];
             /** @description Whether to remove that limit. */
             noLimit?: boolean;
+            /** @description Whether they are billed without tax. It applies to the whole open month, and to all their connections. */
+            reverseCharge?: boolean;
+            /**
+             * Format: int32
+             * @description A closed month, such as 202701, whose sales get their present tax treatment. The open month gets a credit and a new sale for each one that differs.
+             */
+            correctMonth?: number;
         };
         /** @description Turns push notifications on or off. */
         SetPushRequest: {
@@ -8843,7 +8906,7 @@ export interface components {
         SettleOutsideRequest: {
             /** @description The payment's reference. */
             reference: string;
-            /** @description The sum so far, which replaces the earlier one. Default: the total. */
+            /** @description The sum so far, which replaces the earlier one. Default: the total. Bank entries count anyway, and those that it may include do not count twice. */
             paid?: components["schemas"]["Money"];
         };
         /** @description The steps that a new company has completed on the way to its first charge. */
@@ -12008,6 +12071,28 @@ export interface operations {
             "5XX": components["responses"]["Problem"];
         };
     };
+    listInvoiceDrafts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InvoiceDrafts"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
     listInvoices: {
         parameters: {
             query?: never;
@@ -12543,6 +12628,8 @@ export interface operations {
                 text?: string;
                 /** @description If true, only this company's drivers, at any CPO. */
                 ownDrivers?: boolean;
+                /** @description If true, begin with a byte order mark, so that Excel reads accents. */
+                bom?: boolean;
             };
             header?: never;
             path?: never;
@@ -13793,6 +13880,8 @@ export interface operations {
                 month?: string;
                 /** @description Required while `mayRepeat` is true. It confirms that you check for billed lines. */
                 restored?: boolean;
+                /** @description If true, begin with a byte order mark, so that Excel reads accents. */
+                bom?: boolean;
             };
             header?: never;
             path?: never;
