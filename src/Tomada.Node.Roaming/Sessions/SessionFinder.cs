@@ -1,5 +1,6 @@
-using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -10,19 +11,19 @@ namespace Tomada.Node.Sessions;
 /// <param name="max">The most IDs that are read from each index.</param>
 internal sealed class SessionFinder(SessionSources sources, int max)
 {
-    private readonly SessionDescriber _describer = new(sources);
+    private readonly ChargeFinder _finder = new(sources);
 
-    /// <summary>Returns the rows without their retail prices.</summary>
+    /// <summary>Returns the charges at their list prices.</summary>
     /// <param name="text">The beginning of the ID of a session, a CDR or a receipt.</param>
     /// <param name="named">The legs that OCPI knows by this text.</param>
-    public List<SessionRowAnswer> Find(string text, IEnumerable<LegId> named) =>
+    public List<CompanyCharge> Find(string text, IEnumerable<LegId> named) =>
     [
-        .. named.SelectMany(Describe).Concat(FindByPrefix(text))
-            .Where(each => each.Emsp == sources.Self.Value || each.Cpo == sources.Self.Value)
+        .. named.SelectMany(FindByLeg).Concat(FindByPrefix(text))
+            .Where(each => each.Emsp == sources.Self || each.Evse.Company == sources.Self)
             .DistinctBy(each => each.Id),
     ];
 
-    private IEnumerable<SessionRowAnswer> FindByPrefix(string text)
+    private IEnumerable<CompanyCharge> FindByPrefix(string text)
     {
         // A receipt prints its reference with an ellipsis.
         string[] parts = text.Trim().TrimEnd('…', '.').ToLowerInvariant().Split('/');
@@ -43,26 +44,26 @@ internal sealed class SessionFinder(SessionSources sources, int max)
                select new LegId(trip, leg.Number),
         ];
         return legs.Distinct().Where(each => $"{each}".StartsWith(start, StringComparison.Ordinal))
-            .SelectMany(Describe)
-            .Concat(sources.Cpo?.FindByPrefix(digits).Select(_describer.Describe) ?? []);
+            .SelectMany(FindByLeg)
+            .Concat(sources.Cpo?.FindByPrefix(digits).Select(_finder.Of) ?? []);
     }
 
-    private IEnumerable<SessionRowAnswer> Describe(LegId leg)
+    private IEnumerable<CompanyCharge> FindByLeg(LegId leg)
     {
         if (sources.FindSession(leg) is { Voucher: not null, HasStarted: true } own)
         {
-            return [_describer.Describe(own)];
+            return [_finder.Of(own)];
         }
 
         if (sources.History.Trip(leg.Trip) is { } trip)
         {
-            return _describer.Describe(trip).Where(each => ChargeId.Parse(each.Id).Leg == leg);
+            return _finder.Of(trip).Where(each => each.Leg == leg);
         }
 
         // A correction replaces the CDRs before it.
         return Enumerable.Range(1, SessionId.AttemptMax)
             .Select(attempt => sources.History.Report(new SessionId(leg, attempt)))
             .OfType<RetiredReport>().TakeLast(1)
-            .Select(each => _describer.Describe(each.Cdr, each.Dispute));
+            .Select(_finder.Of);
     }
 }

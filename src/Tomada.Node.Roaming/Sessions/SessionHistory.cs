@@ -44,10 +44,10 @@ internal sealed class SessionHistory(
     public SessionHistoryAnswer Read(SessionCursor at, long horizonMs)
     {
         // A text that is an ID needs no search through all sessions.
-        _rows.AddRange(query.Text is { } text && at == SessionCursor.First
+        _charges.AddRange(query.Text is { } text && at == SessionCursor.First
             ? new SessionFinder(Sources, Limit).Find(text, query.Named)
             : []);
-        bool isId = _rows.Count > 0;
+        bool isId = _charges.Count > 0;
         SessionQuery filter = isId ? query with { Text = null } : query;
         SessionCursor next = isId ? default : new(
             at.Trips == 0 ? 0 : AddTrips(at.Trips, horizonMs),

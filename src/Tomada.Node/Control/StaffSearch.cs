@@ -12,6 +12,7 @@ using Tomada.Node.Evses;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
@@ -111,7 +112,7 @@ internal sealed class StaffSearch(
     [
         .. new SessionFinder(sources, Shown + 1)
             .Find(text, ocpi.FindSessions(text, Shown + 1, byCard: maySeeIds))
-            .Select(new RetailRows(sources).Add),
+            .Select(new SessionDescriber(sources).Describe),
     ];
 
     private FoundDocumentAnswer[] FindDocuments(string text, Func<string, bool> matches) =>

@@ -3366,7 +3366,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Enable or disable eMSPs of a roaming partner, or set their plan or limit.
+         * Enable or disable eMSPs of a roaming partner, or set their plan, limit or tax.
          * @description Role: `money`.
          */
         post: operations["setOutsideParties"];
@@ -4195,10 +4195,12 @@ export interface components {
              */
             rebate: boolean;
             /**
-             * @description Whether it pays the invoice of a roaming partner. `rebate` is then true too, because it is not on the ledger either.
+             * @description Whether it pays the invoice of a roaming partner. `rebate` is then true too, because it is not on the ledger either. It needs no confirmation, so its step is `NONE`.
              * @default false
              */
             outside: boolean;
+            /** @description For such an invoice, its amount less the set-offs and the payments that were recorded only by hand. */
+            expected: null | components["schemas"]["Money"];
         };
         /** @description The result of comparing the bank journal with the ledger. */
         BankReview: {
@@ -7704,6 +7706,16 @@ export interface components {
             limit: null | components["schemas"]["Money"];
             /** @description What it owes in each currency, whether it is invoiced or not. */
             unpaid: components["schemas"]["Money"][];
+            /**
+             * @description Whether it is billed without tax, and accounts for the tax itself.
+             * @default false
+             */
+            reverseCharge: boolean;
+            /**
+             * @description False while `reverseCharge` is proposed from the two countries.
+             * @default false
+             */
+            isTaxChosen: boolean;
         };
         /** @description What an outside eMSP must pay for one closed month. */
         OutsidePayment: {
@@ -7718,7 +7730,7 @@ export interface components {
             period: number;
             /** @description The sum of its invoices. If it is negative, you owe a refund. */
             total: components["schemas"]["Money"];
-            /** @description The part that is settled. */
+            /** @description The part that is settled: by bank entries, by hand or by a set-off. */
             paid: components["schemas"]["Money"];
             /** @description When it becomes overdue. */
             due: components["schemas"]["Time"];
@@ -7726,6 +7738,8 @@ export interface components {
             state: string;
             /** @description The due date on its invoices, such as 2027-03-02. */
             dueOn: string;
+            /** @description The part of `paid` that was set off against the eMSP's other months. */
+            setOff: null | components["schemas"]["Money"];
         };
         /** @description The figures of the staff app's dashboard. */
         Overview: {
@@ -8924,6 +8938,13 @@ export interface components {
             limit?: components["schemas"]["Money"];
             /** @description Whether to remove that limit. */
             noLimit?: boolean;
+            /** @description Whether they are billed without tax. It applies to the whole open month, and to all their connections. */
+            reverseCharge?: boolean;
+            /**
+             * Format: int32
+             * @description A closed month, such as 202701, whose sales get their present tax treatment. The open month gets a credit and a new sale for each one that differs.
+             */
+            correctMonth?: number;
         };
         /** @description Turns push notifications on or off. */
         SetPushRequest: {
@@ -8939,7 +8960,7 @@ export interface components {
         SettleOutsideRequest: {
             /** @description The payment's reference. */
             reference: string;
-            /** @description The sum so far, which replaces the earlier one. Default: the total. */
+            /** @description The sum so far, which replaces the earlier one. Default: the total. Bank entries count anyway, and those that it may include do not count twice. */
             paid?: components["schemas"]["Money"];
         };
         /** @description The steps that a new company has completed on the way to its first charge. */

@@ -17,6 +17,13 @@ internal sealed class ChargeFinder(SessionSources sources)
     public static Dispute? DisputeOf(RetiredTrip trip, ChargeId id) =>
         (trip.Disputes ?? []).FirstOrDefault(each => each.Session == id);
 
+    public static CompanyCharge AddPartner(CompanyCharge charge, DriverSession? session) =>
+        charge with
+        {
+            Partner = session?.Backend?.Payer,
+            IsPartnerReverseCharged = session?.Backend?.IsReverseCharged == true,
+        };
+
     public Dispute? FindDispute(ChargeId id) => History.Trip(id.Leg.Trip) is { } trip
         ? DisputeOf(trip, id)
         : id.Session is { } session ? History.Report(session)?.Dispute : null;
@@ -124,13 +131,6 @@ internal sealed class ChargeFinder(SessionSources sources)
     /// <summary>Applies the credits that the company gave or got outside the ledger.</summary>
     public CompanyCharge Adjust(CompanyCharge charge) => charge.Adjust(sources.Emsp?.Bills
         .Read(rows => rows.SumCredits(charge.Id, charge.Remaining!.Value.Currency)).Amount ?? 0);
-
-    private static CompanyCharge AddPartner(CompanyCharge charge, DriverSession? session) =>
-        charge with
-        {
-            Partner = session?.Backend?.Payer,
-            IsPartnerReverseCharged = session?.Backend?.IsReverseCharged == true,
-        };
 
     private CompanyCharge Of(Cdr cdr, RetiredTrip trip) => Adjust(CompanyCharge.Of(
         cdr, trip.Prices.FirstOrDefault(each => each.Session == cdr.Session),

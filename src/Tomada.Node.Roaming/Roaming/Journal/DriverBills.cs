@@ -14,6 +14,9 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper, long?
 
     public BillMonth Current => BillMonth.Of(ledger.State(), ledger.Now());
 
+    /// <inheritdoc cref="Bookkeeper.BookMarksAsync"/>
+    public Task BookAsync(CancellationToken ct) => keeper.BookMarksAsync(ct);
+
     /// <inheritdoc cref="Bookkeeper.CloseOutsideAsync"/>
     public Task CloseOutsideAsync(BillMonth month, CancellationToken ct) =>
         keeper.CloseOutsideAsync(month, ct);

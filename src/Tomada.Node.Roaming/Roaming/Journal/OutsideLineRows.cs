@@ -100,7 +100,8 @@ internal sealed class OutsideLineRows(SqliteConnection db)
         JournalLine? last = Journal.FindLast(JournalAccount.Partners, $"{leg}");
         JournalLine? live = last is { CorrectsPeriod: null } ? last : null;
         if (live is not null && live.Item.Party == sale?.Party
-            && live.Item.Parts.SequenceEqual(sale!.Parts))
+            && live.Item.IsReverseCharged == sale!.IsReverseCharged
+            && live.Item.Parts.SequenceEqual(sale.Parts))
         {
             return;
         }

@@ -1,9 +1,10 @@
 using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Roaming.Emsp;
+namespace Tomada.Node.Roaming.Journal;
 
 /// <summary>Names the driver, guest or roaming partner that pays for a session off the ledger.
 /// </summary>
@@ -27,8 +28,12 @@ internal static class OwnPayers
         Money OwedUnder(Money cap)
         {
             SignedVoucher capped = signed with { Voucher = voucher with { Cap = cap } };
-            TaxPart owed = OwnSale.Of(session with { Voucher = capped }, local, tariffs).Price.Owed;
-            return session.Backend?.IsReverseCharged == true ? owed.Net : owed.Total;
+            CompanyCharge charge = ChargeFinder.AddPartner(CompanyCharge.Of(local), session) with
+            {
+                State = ChargeState.Own,
+                Retail = OwnSale.Of(session with { Voucher = capped }, local, tariffs).Price,
+            };
+            return ChargeAmounts.Of(charge, voucher.Home).Sale!.Total;
         }
     }
 }
