@@ -70,34 +70,35 @@ public sealed record ChargeAmounts(ChargeRole Role, AmountDue? Sale, AmountDue? 
             charge.List.IsEmpty ? TaxSplit.Of(left) : TaxSplit.Reduce(charge.List, left);
         bool isReversed = charge.ReverseChargedTax is not null;
         ImmutableArray<TaxPart> owed = isReversed ? WithoutTax(list, charge.Owed!.Value) : list;
-        ImmutableArray<TaxPart> billed = charge.Retail?.Parts ?? list;
+        AmountDue between = new(JournalAccount.Members, emsp, owed, isReversed);
+        AmountDue purchase = between with { Account = JournalAccount.Purchases };
         if (charge.Type == ChargeType.Penalty)
         {
             return role switch
             {
-                ChargeRole.Roaming => new(role, new(JournalAccount.Members, cpo, owed, isReversed), null),
+                ChargeRole.Roaming => new(role, between with { Party = cpo }, null),
                 ChargeRole.Own => new(role, null, null),
-                _ => new(role, null, new(JournalAccount.Purchases, emsp, owed, isReversed)),
+                _ => new(role, null, purchase),
             };
         }
 
-        if (charge.Partner is { } partner)
+        ImmutableArray<TaxPart> billed = charge.Retail?.Parts ?? list;
+        if (charge is { Partner: { } partner, IsPartnerReverseCharged: var isUntaxed })
         {
             Money net = left with { Amount = billed.Sum(each => each.Net.Amount) };
-            billed = charge.IsPartnerReverseCharged ? WithoutTax(billed, net) : billed;
-            return new(
-                role, new(JournalAccount.Partners, partner, billed, charge.IsPartnerReverseCharged), null);
+            billed = isUntaxed ? WithoutTax(billed, net) : billed;
+            return new(role, new(JournalAccount.Partners, partner, billed, isUntaxed), null);
         }
 
         if (role == ChargeRole.Visitor)
         {
-            return new(role, new(JournalAccount.Members, emsp, owed, isReversed), null);
+            return new(role, between, null);
         }
 
         return new(
             role,
             charge.IsPlanMissing ? null : new(JournalAccount.Drivers, null, billed, false),
-            role == ChargeRole.Roaming ? new(JournalAccount.Purchases, cpo, owed, isReversed) : null);
+            role == ChargeRole.Roaming ? purchase with { Party = cpo } : null);
     }
 
     private static ChargeRole RoleOf(CompanyCharge charge, CompanyId self)

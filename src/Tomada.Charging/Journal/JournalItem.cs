@@ -81,17 +81,17 @@ public sealed record JournalItem(
             .With(parts);
     }
 
-    public static JournalItem Of(CompanyCharge charge, ChargeRole role, AmountDue claim) =>
-        Of(charge.Id, charge.Type, charge.StartedAt, claim.Party, claim.Parts) with
+    public static JournalItem Of(CompanyCharge charge, ChargeRole role, AmountDue due) =>
+        Of(charge.Id, charge.Type, charge.StartedAt, due.Party, due.Parts) with
         {
             Evse = charge.Evse,
             EnergyWh = charge.EnergyWh,
             Cost = charge.Owed!.Value,
-            Adjusted = claim.Total with { Amount = charge.Adjusted },
-            Plan = claim.Account is JournalAccount.Drivers or JournalAccount.Partners ? charge.Plan : null,
+            Adjusted = due.Total with { Amount = charge.Adjusted },
+            Plan = due.Account == JournalAccount.Purchases ? null : charge.Plan,
             Role = role,
             EndedAt = charge.At,
-            IsReverseCharged = claim.IsReverseCharged ? true : null,
+            IsReverseCharged = due.IsReverseCharged ? true : null,
             IsWrittenOff = charge.State == ChargeState.WrittenOff ? true : null,
         };
 

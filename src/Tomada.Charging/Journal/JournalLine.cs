@@ -49,7 +49,9 @@ public sealed record JournalLine(
 
     /// <summary>A driver or a partner has one item for all attempts of a leg.</summary>
     public static string KeyOf(JournalAccount account, JournalItem item) =>
-        account is JournalAccount.Drivers or JournalAccount.Partners ? $"{item.Charge.Leg}" : item.Id;
+        account is JournalAccount.Drivers or JournalAccount.Partners
+            ? $"{item.Charge.Leg}"
+            : item.Id;
 
     /// <summary>Returns the lines that lead from the last one to the present item.</summary>
     public static ImmutableArray<JournalLine> After(
@@ -100,6 +102,8 @@ public sealed record JournalLine(
             : Item.With([.. Item.Parts, .. Before.Parts.Select(each => each.Negated())]).Parts;
     }
 
-    private string IdOf(int sequence) => FormattableString.Invariant(
-        $"{(Account == JournalAccount.Drivers ? "" : $"{Account}:".ToUpperInvariant())}{Key}:{sequence}");
+    /// <summary>A driver's line has the ID that release 1.3 gave it.</summary>
+    private string IdOf(int sequence) =>
+        (Account == JournalAccount.Drivers ? "" : $"{Account}:".ToUpperInvariant())
+        + FormattableString.Invariant($"{Key}:{sequence}");
 }

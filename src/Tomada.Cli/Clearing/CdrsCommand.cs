@@ -182,7 +182,8 @@ internal static class CdrsCommand
     /// <summary>Returns what remains of a CDR after its credits. An open dispute lowers nothing.
     /// </summary>
     internal static Money OwedFor(Cdr cdr, Dispute? dispute, Dictionary<string, Money>? adjusted) =>
-        (adjusted?.TryGetValue($"{cdr.Session}", out Money left) == true ? left : dispute?.Remaining)
+        (adjusted?.TryGetValue($"{cdr.Session}", out Money left) == true ? left : (Money?)null)
+        ?? dispute?.Remaining
         ?? (cdr.State == CdrState.Credited ? Money.Zero(cdr.Total.Currency) : cdr.Total);
 
     /// <summary>Adds up a period's statement lines for CDRs, by seller and buyer.</summary>

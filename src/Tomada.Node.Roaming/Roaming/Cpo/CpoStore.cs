@@ -247,8 +247,8 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
     /// <summary>Reads all other sessions in the order of their latest change. One that is damaged
     /// is null.</summary>
-    public List<(ChangePlace Place, CpoSession? Session)> ListFinished(ChangePlace after, int max) =>
-        store.Read(db => db.Select(
+    public List<(ChangePlace Place, CpoSession? Session)> ListFinished(
+        ChangePlace after, int max) => store.Read(db => db.Select(
             $"SELECT id, bytes, sha256, changed_ms, sequence FROM cpo_sessions WHERE {IsFinished} "
                 + "AND (changed_ms, sequence) > (?1, ?2) ORDER BY changed_ms, sequence LIMIT ?3",
             row => (
