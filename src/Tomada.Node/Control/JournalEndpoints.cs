@@ -48,7 +48,7 @@ internal sealed class JournalEndpoints(
     {
         (BillMonth month, CancellationToken ct) = (MonthOf(context), context.RequestAborted);
         SessionSources sources = await histories.ReadAsync(records.In, ct);
-        string draft = await _months.CloseAsync(month, ct) ? "" : "-draft";
+        string draft = await _months.CloseAsync(month, sources.IsComplete, ct) ? "" : "-draft";
         string gaps = sources.IsComplete ? "" : "-incomplete";
         JournalCsv csv = new(
             records.In(histories.Current), new(new InvoiceArchive(store.DataDirectory)),

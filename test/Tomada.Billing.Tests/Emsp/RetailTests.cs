@@ -104,7 +104,7 @@ public sealed class RetailTests : IAsyncDisposable
         using HistoryIndex index = HistoryIndex.Open(_folder.FullName);
         SessionRowAnswer row =
             Assert.Single(List(new(_world.Ledger.State, index), new(Driver: "ana")));
-        Assert.Equal((Brl(750), Brl(750)), (CostOf(first), SessionDescriber.RetailTotalOf(row, Home)));
+        Assert.Equal((Brl(750), Brl(750)), (CostOf(first), row.Billed));
         Assert.True(List(new(withoutReport, index), new(Driver: "ana")).Single().PlanMissing);
     }
 
@@ -275,7 +275,8 @@ public sealed class RetailTests : IAsyncDisposable
 
         AmountDue due = ChargeAmounts.Of(pricer.Price(penalty), Home).Sale!;
 
-        Assert.Equal((JournalAccount.Members, Owner, Brl(500)), (due.Account, due.Party, due.Total));
+        Assert.Equal(
+            (JournalAccount.Members, Owner, Brl(500)), (due.Account, due.Party, due.Total));
     }
 
     [Theory]

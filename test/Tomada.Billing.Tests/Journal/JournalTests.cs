@@ -2,6 +2,7 @@ using System.Globalization;
 using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
 using Tomada.Primitives;
@@ -24,6 +25,8 @@ public sealed class JournalTests : IAsyncDisposable
     private readonly Dictionary<(CompanyId, BillMonth), string> _exported = [];
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    private SessionReview Review => _world.Network.Cpo.Review;
 
     private DateOnly Today => DayOf(_world.Now);
 
@@ -64,11 +67,12 @@ public sealed class JournalTests : IAsyncDisposable
         await _world.ChargeAsync(Payer.Member, 3, ends: false);
 
         Assert.All(await _world.SumAsync(CpoId, new()), each => Assert.Equal(
-            (2, 5_000, 2, 0), (each.Sessions, each.EnergyWh, each.Estimates, Cents(each.Receivable))));
+            (2, 5_000, 2, 0),
+            (each.Sessions, each.EnergyWh, each.Estimates, Cents(each.Receivable))));
         Assert.All(await _world.SumAsync(EmspId, new()), each => Assert.Equal(
             (1, 3_000, 1, 0), (each.Sessions, each.EnergyWh, each.Estimates, Cents(each.Billed))));
 
-        Assert.Null((await _world.Network.Cpo.Review.WriteOffAsync(held.Id, null)).Why);
+        Assert.Null((await Review.WriteOffAsync(held.Id, null)).Why);
         await _world.PassAsync(TimeSpan.FromMinutes(1));
         Assert.All(await _world.SumAsync(CpoId, new()), each => Assert.Equal(
             (2, 5_000, 1), (each.Sessions, each.EnergyWh, each.Estimates)));
@@ -95,8 +99,30 @@ public sealed class JournalTests : IAsyncDisposable
             (credit["day"], credit["kind"], credit["taxRate"], credit["net"], credit["tax"]));
     }
 
+    [Fact]
+    public async Task A_payment_is_booked_even_if_its_period_leaves_the_state_at_once()
+    {
+        await _world.OpenAsync();
+        await _world.ChargeAsync(Payer.Member, 4);
+        for (int round = 0; round < 12; round++)
+        {
+            await _world.PassAsync(TimeSpan.FromDays(6));
+        }
+
+        Period period =
+            _world.Network.Ledger.State.Periods.Values.First(x => x.Payments.Length > 0);
+        Assert.True(_world.Submit(CpoId, new ConfirmPayment(period.Number, 1, Digest.Of([1]))));
+        await _world.PassAsync(TimeSpan.Zero);
+        Assert.DoesNotContain(period.Number, _world.Network.Ledger.State.Periods.Keys);
+
+        JournalMonths months = _world.MonthsOf(CpoId);
+        Assert.Equal(1_000, Cents((await months.SumAsync(months.Current, true, Stop)).Payments));
+    }
+
     private static DateOnly DayOf(Timestamp time) =>
         DateOnly.FromDateTime(time.ToDateTimeOffset().ToOffset(s_offset).DateTime);
+
+    private static Timestamp StartOf(DateOnly day) => ToLedger(new(day, default, s_offset));
 
     private static long Cents(IEnumerable<Money> amounts) => amounts.Sum(each => each.Amount);
 
@@ -131,13 +157,12 @@ public sealed class JournalTests : IAsyncDisposable
 
                 break;
             case 2 when old is { Session: { } id }:
-                Assert.Null((await _world.Network.Cpo.Review.WriteOffAsync(id, null)).Why);
+                Assert.Null((await Review.WriteOffAsync(id, null)).Why);
                 Change(old, 0);
                 break;
             case 3 or 4 when old is { Payer: not Payer.Member, Session: { } id, Kwh: > 1 }:
                 old.Kwh--;
-                Assert.Null(
-                    (await _world.Network.Cpo.Review.BillAsync(id, old.Kwh * 1_000, null, null)).Why);
+                Assert.Null((await Review.BillAsync(id, old.Kwh * 1_000, null, null)).Why);
                 Change(old, old.Kwh * KwhCents);
                 break;
             default:
@@ -170,7 +195,7 @@ public sealed class JournalTests : IAsyncDisposable
         {
             (DateOnly first, DateOnly next) = (month.First, month.Plus(1).First);
             await AssertTotalsAsync(
-                new(ToLedger(new(first, default, s_offset)), ToLedger(new(next, default, s_offset))),
+                new(StartOf(first), StartOf(next)),
                 _sold.FindAll(each => DayOf(each.Start) >= first && DayOf(each.Start) < next));
             await AssertMonthAsync(month);
         }
@@ -217,7 +242,8 @@ public sealed class JournalTests : IAsyncDisposable
                     changes.Sum(x => Earned(x.Payer, x.ListCents)),
                     changes.Where(x => x.Payer is Payer.Member or Payer.Partner)
                         .Sum(x => Earned(x.Payer, x.ListCents))),
-                (day, each.Sessions, each.EnergyWh, Cents(each.Revenue), Cents(each.RoamingRevenue)));
+                (day, each.Sessions, each.EnergyWh, Cents(each.Revenue),
+                    Cents(each.RoamingRevenue)));
         });
     }
 

@@ -58,14 +58,19 @@ public sealed class JournalUpgradeTests : IAsyncDisposable
         await _world.Service.ForgetAsync("ana", TestContext.Current.CancellationToken);
 
         Assert.Null(Assert.Single(ListSeptember()).Item.DriverName);
-        using SqliteConnection db = SqliteFiles.Connect(_world.DriversFile, SqliteOpenMode.ReadWrite);
+        using SqliteConnection db = Connect();
         Assert.Equal(0, db.Number("SELECT count(*) FROM bill_lines"));
     }
 
     [Fact]
     public async Task A_damaged_line_fails_its_months_export_but_not_the_start()
     {
-        await UpgradeAsync(db => AddDriverLine(db, isDamaged: true));
+        await UpgradeAsync(db =>
+        {
+            AddDriverLine(db, isDamaged: true);
+            AddPartnerLine(db, 202609, null, 1_000);
+            db.Execute("UPDATE outside_lines SET period = 202613");
+        });
 
         Assert.Throws<StoreCorruptException>(ListSeptember);
     }
@@ -95,9 +100,12 @@ public sealed class JournalUpgradeTests : IAsyncDisposable
     private List<JournalLine> ListSeptember() =>
         Store.Read(rows => rows.Journal.List(JournalAccount.Drivers, 202609, 0, 9));
 
-    private Task UpgradeAsync(Action<SqliteConnection> write) => _world.RestartAsync(meanwhile: () =>
+    private SqliteConnection Connect() =>
+        SqliteFiles.Connect(_world.DriversFile, SqliteOpenMode.ReadWrite);
+
+    private Task UpgradeAsync(Action<SqliteConnection> add) => _world.RestartAsync(meanwhile: () =>
     {
-        using SqliteConnection db = SqliteFiles.Connect(_world.DriversFile, SqliteOpenMode.ReadWrite);
-        write(db);
+        using SqliteConnection db = Connect();
+        add(db);
     });
 }

@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
-using Tomada.Node.Roaming.Journal;
 using Tomada.Primitives;
 
 namespace Tomada.Faults.Workloads;

@@ -1,5 +1,4 @@
 using Tomada.Api.Control;
-using Tomada.Node.Roaming.Journal;
 using Tomada.Primitives;
 
 namespace Tomada.Faults.Workloads;

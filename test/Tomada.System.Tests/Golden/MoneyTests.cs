@@ -124,13 +124,17 @@ public class MoneyTests
     private static async Task AssertJournalHasStoredMonthsAsync(StoredCompanies stored)
     {
         Assert.Equal(s_bills, await SumAsync(stored.Emsp, "drivers"));
-        Assert.Equal([2_332 + 6_897, 4_466 + 3_201], (await SumAsync(stored.Cpo, "partners"))[..2]);
-        Assert.Equal(await SumAsync(stored.Emsp, "purchases"), await SumAsync(stored.Cpo, "members"));
-        Assert.All(await SumAsync(stored.Cpo, "members"), cents => Assert.True(cents > 0));
+        int[] partners = await SumAsync(stored.Cpo, "partners");
+        Assert.Equal((2_332 + 6_897, 4_466 + 3_201), (partners[0], partners[1]));
+        int[] members = await SumAsync(stored.Cpo, "members");
+        Assert.Equal(members, await SumAsync(stored.Emsp, "purchases"));
+        Assert.All(members, cents => Assert.True(cents > 0));
 
         // The stored credit outside the ledger refunds half of a session.
-        JsonNode adjusted = Assert.Single((await ControlAsync(stored.Cpo, "cdrs")).Items("adjusted"));
-        JsonNode detail = await ControlAsync(stored.Cpo, $"session-history/detail?id={adjusted["id"]}");
+        JsonNode adjusted =
+            Assert.Single((await ControlAsync(stored.Cpo, "cdrs")).Items("adjusted"));
+        JsonNode detail =
+            await ControlAsync(stored.Cpo, $"session-history/detail?id={adjusted["id"]}");
         Assert.Equal($"{detail["session"]!["billed"]}", $"{adjusted["remaining"]}");
         Assert.Equal(0, CountRows(Path.Combine(stored.Emsp.Data, "drivers.db"), "bill_lines"));
 

@@ -53,6 +53,8 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private readonly TaskCompletionSource _failed =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    private long? _finishedMs;
+
     /// <summary>The tables; give it to <see cref="NodeStore.Open"/>.</summary>
     public static StoreExtension Extension { get; } = new("cpo", [
         """
@@ -238,12 +240,13 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
     /// <summary>Reads the sessions that are open or wait for review, and started in a range of
     /// Unix ms.</summary>
-    public List<CpoSession> ListUnfinished(long from, long until) => Read(
-        Sessions, Current,
-        "sequence IN (SELECT sequence FROM cpo_sessions WHERE is_open = 1 UNION "
-            + "SELECT sequence FROM cpo_sessions WHERE needs_review = 1) "
-            + "AND started_ms >= ?1 AND started_ms < ?2",
-        from, until);
+    public IEnumerable<CpoSession> ListUnfinished(long from, long until) => store.Read(
+        db => db.Select(
+            "SELECT id, bytes, sha256 FROM cpo_sessions WHERE sequence IN ("
+                + "SELECT sequence FROM cpo_sessions WHERE is_open = 1 UNION "
+                + "SELECT sequence FROM cpo_sessions WHERE needs_review = 1) "
+                + "AND started_ms >= ?1 AND started_ms < ?2",
+            DecodeUnlessDamaged, from, until)).OfType<CpoSession>();
 
     /// <summary>Reads all other sessions in the order of their latest change. One that is damaged
     /// is null.</summary>
@@ -251,11 +254,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         ChangePlace after, int max) => store.Read(db => db.Select(
             $"SELECT id, bytes, sha256, changed_ms, sequence FROM cpo_sessions WHERE {IsFinished} "
                 + "AND (changed_ms, sequence) > (?1, ?2) ORDER BY changed_ms, sequence LIMIT ?3",
-            row => (
-                new ChangePlace(row.GetInt64(3), row.GetInt64(4)),
-                RowHash.Matches(Sessions, row.GetString(0), row.Blob(1), row.Blob(2))
-                    ? Decode(Sessions, Current, row)
-                    : null),
+            row => (new ChangePlace(row.GetInt64(3), row.GetInt64(4)), DecodeUnlessDamaged(row)),
             after.Ms, after.Sequence, max));
 
     /// <summary>Returns whether one of the company's own drivers has charged ad hoc.</summary>
@@ -314,6 +313,11 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private static T Decode<T>(string table, Codec<T> codec, SqliteDataReader row) => codec.Decode(
         PackedBlob.Unpack(RowHash.Check(table, row.GetString(0), row.Blob(1), row.Blob(2))));
 
+    private CpoSession? DecodeUnlessDamaged(SqliteDataReader row) =>
+        RowHash.Matches(Sessions, row.GetString(0), row.Blob(1), row.Blob(2))
+            ? Decode(Sessions, Current, row)
+            : null;
+
     private List<T> Read<T>(string table, Codec<T> codec, string where, params object[] values) =>
         store.Read(connection => connection.Select(
             $"SELECT id, bytes, sha256 FROM {table} WHERE {where}",
@@ -339,8 +343,9 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         long changedMs = wall.GetUtcNow().ToUnixTimeMilliseconds();
         if (session is { IsOpen: false, NeedsReview: false })
         {
-            changedMs = Math.Max(changedMs, 1 + connection.Number(
-                $"SELECT ifnull(max(changed_ms), 0) FROM cpo_sessions WHERE {IsFinished}"));
+            _finishedMs ??= connection.Number(
+                $"SELECT ifnull(max(changed_ms), 0) FROM cpo_sessions WHERE {IsFinished}");
+            _finishedMs = changedMs = Math.Max(changedMs, _finishedMs.Value + 1);
         }
 
         connection.Execute(

@@ -128,11 +128,15 @@ internal sealed class SessionRows(
             + "ORDER BY number DESC LIMIT ?3",
             Read, owner.ToString(), before.UnixMs, limit);
 
-    /// <summary>Returns those at all other companies that started in a range of Unix ms.</summary>
+    /// <summary>Returns those at all other companies that started in a range of Unix ms, unless
+    /// they are damaged.</summary>
     public List<DriverSession> ListUnbilled(long from, long until) => connection.Select(
         Select + " INDEXED BY sessions_unbilled WHERE is_unbilled = 1 "
             + "AND started_ms >= ?1 AND started_ms < ?2",
-        Read, from, until);
+        row => RowHash.Matches("sessions", row.GetString(1), row.Blob(4), row.Blob(5))
+            ? Read(row)
+            : null,
+        from, until).FindAll(each => each is not null)!;
 
     /// <summary>Returns ad hoc sessions that have started, the newest first.</summary>
     public List<DriverSession> List(SessionFilter filter) =>

@@ -14,9 +14,9 @@ internal static class BillCsv
     {
         JournalItem sale = line.Item;
         return Csv.Row(
-            line.Id, line.Corrects, line.BookedAt, JournalItem.NameOf(sale.Type), sale.Id, sale.Driver,
-            sale.DriverName, sale.Card, sale.Plan, sale.Evse?.Company, sale.Location, sale.Evse,
-            sale.StartedAt, line.EnergyWh, line.Net, line.Tax, line.Net + line.Tax,
+            line.Id, line.Corrects, line.BookedAt, JournalItem.NameOf(sale.Type), sale.Id,
+            sale.Driver, sale.DriverName, sale.Card, sale.Plan, sale.Evse?.Company, sale.Location,
+            sale.Evse, sale.StartedAt, line.EnergyWh, line.Net, line.Tax, line.Net + line.Tax,
             line.Net.Currency);
     }
 }

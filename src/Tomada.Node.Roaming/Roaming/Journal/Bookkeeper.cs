@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
+using System.Threading.Channels;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Roaming.Cpo;
-using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -33,7 +33,12 @@ internal sealed class Bookkeeper(
     // These have the height of the newest change. After a crash, the state names them again.
     private readonly ConcurrentDictionary<LegId, long> _changed = [];
     private readonly ConcurrentDictionary<(JournalAccount, string), Money> _settled = [];
-    private volatile bool _hasAllPeriods;
+
+    // It holds an item during a step, so that no step writes older amounts after newer ones.
+    private readonly Channel<bool> _turn = Channel.CreateBounded<bool>(1);
+
+    // A period can leave the state in the block after its last payment.
+    private volatile int _firstUnpaidPeriod = 1;
 
     public BillStore Store => store;
 
@@ -48,7 +53,6 @@ internal sealed class Bookkeeper(
     /// <summary>Notes the company's charges in a state whose blocks were not seen.</summary>
     public void Take(LedgerState state)
     {
-        _hasAllPeriods = false;
         Note(state, state.Cdrs.Keys.Select(each => (ChargeId)each));
         Note(state, state.Of(Tables.BrokenLegs).Keys.Select(each => (ChargeId)each));
     }
@@ -57,7 +61,7 @@ internal sealed class Bookkeeper(
 
     /// <summary>Books all changes, and returns whether the journal is now complete.</summary>
     /// <param name="ct">Cancels the work between two writes.</param>
-    /// <param name="pagesMax">The most pages of earlier records to read from each source.</param>
+    /// <param name="pagesMax">The most pages to read from each source.</param>
     public async Task<bool> CatchUpAsync(CancellationToken ct, int pagesMax = int.MaxValue)
     {
         bool isComplete = await ScanAsync(pagesMax, ct) & await CountSessionsAsync(pagesMax, ct);
@@ -67,14 +71,8 @@ internal sealed class Bookkeeper(
             await CloseOutsideAsync(BillMonth.Of(ledger.State(), ledger.Now()).Plus(-1), ct);
         }
 
-        await BookMarksAsync(ct);
-        foreach (KeyValuePair<LegId, long>[] some in _changed.ToArray().Chunk(PageSize))
-        {
-            await BookLegsAsync(some.Select(each => each.Key), ct);
-            Array.ForEach(some, each => _changed.TryRemove(each));
-        }
-
-        await BookSettlementsAsync(ct);
+        isComplete &= await BookMarksAsync(ct, pagesMax) & await BookChangedAsync(pagesMax, ct);
+        await StepAsync(() => BookSettlementsAsync(ct), ct);
         return isComplete;
     }
 
@@ -90,18 +88,65 @@ internal sealed class Bookkeeper(
     }
 
     /// <summary>Books what the company's own drivers and its roaming partners owe.</summary>
-    public async Task BookMarksAsync(CancellationToken ct)
+    /// <returns>False if marks remain.</returns>
+    public async Task<bool> BookMarksAsync(CancellationToken ct, int pagesMax = int.MaxValue)
     {
         List<BillMark> marks = [];
-        do
+        for (int pages = 0; pages < pagesMax; pages++)
         {
             long after = marks.LastOrDefault()?.Number ?? 0;
-            marks = store.Read(rows => rows.ListDue(after, ledger.Now(), EmspLimits.BatchMax));
+            await StepAsync(() => BookAfterAsync(after), ct);
+            if (marks.Count < PageSize && !WasAnyRenewed(marks))
+            {
+                return true;
+            }
+        }
+
+        return false;
+
+        Task BookAfterAsync(long number)
+        {
+            marks = store.Read(rows => rows.ListDue(number, ledger.Now(), PageSize));
 
             // The view is taken after the marks, so it has every change that they stand for.
-            await WriteAsync(marks.ConvertAll(new SaleBooking(ledger, sources()).Prepare), ct);
+            return WriteAsync(marks.ConvertAll(new SaleBooking(ledger, sources()).Prepare), ct);
         }
-        while (marks.Count == EmspLimits.BatchMax || WasAnyRenewed(marks));
+    }
+
+    /// <summary>It changes with a restore, and when the history becomes complete.</summary>
+    private static long ReasonOf(SessionSources records) =>
+        (2 * (records.LostBeforeMs ?? 0)) + (records.IsComplete ? 1 : 0);
+
+    private async Task StepAsync(Func<Task> step, CancellationToken ct)
+    {
+        await _turn.Writer.WriteAsync(true, ct);
+        try
+        {
+            await step();
+        }
+        finally
+        {
+            _turn.Reader.TryRead(out _);
+        }
+    }
+
+    private async Task<bool> BookChangedAsync(int pagesMax, CancellationToken ct)
+    {
+        // Legs that change meanwhile must not keep the loop running.
+        int needed = (_changed.Count + PageSize - 1) / PageSize;
+        for (int pages = 0; pages < Math.Min(needed, pagesMax); pages++)
+        {
+            await StepAsync(BookSomeAsync, ct);
+        }
+
+        return needed <= pagesMax;
+
+        async Task BookSomeAsync()
+        {
+            KeyValuePair<LegId, long>[] some = [.. _changed.Take(PageSize)];
+            await BookLegsAsync(some.Select(each => each.Key), ct);
+            Array.ForEach(some, each => _changed.TryRemove(each));
+        }
     }
 
     private void Note(LedgerState state, IEnumerable<ChargeId> charges)
@@ -133,11 +178,14 @@ internal sealed class Bookkeeper(
         return WriteAsync([.. legs.Distinct().Select(leg => booking.Prepare(leg))], ct);
     }
 
-    private Task BookPageAsync(ChargePage page, CancellationToken ct) => BookLegsAsync(
-        page.Cdrs.Where(each => each.Home == ledger.Self || each.Owner == ledger.Self)
+    private Task BookPageAsync(ChargePage page, CancellationToken ct)
+    {
+        IEnumerable<LegId> legs = page.Cdrs
+            .Where(each => each.Home == ledger.Self || each.Owner == ledger.Self)
             .Select(each => each.Session.Leg)
-            .Concat(page.Sources.SelectMany(each => each.Broken).Select(each => each.Leg)),
-        ct);
+            .Concat(page.Sources.SelectMany(each => each.Broken).Select(each => each.Leg));
+        return StepAsync(() => BookLegsAsync(legs, ct), ct);
+    }
 
     /// <summary>Reads the whole history: at first, after a restore, and once it is complete.
     /// </summary>
@@ -145,7 +193,7 @@ internal sealed class Bookkeeper(
     {
         SessionSources records = sources();
         HistoryView history = records.History;
-        long reason = (2 * (records.LostBeforeMs ?? 0)) + (records.IsComplete ? 1 : 0);
+        long reason = ReasonOf(records);
         for (int pages = 0; ; pages++)
         {
             long below = store.Read(rows => rows.Journal.FindPlace(ScanReason) == reason
@@ -218,7 +266,10 @@ internal sealed class Bookkeeper(
             }
 
             List<Action<BillRows>> counts =
-                [.. page.Select(x => x.Session).OfType<CpoSession>().Select(x => Count(records, x))];
+            [
+                .. page.Select(each => each.Session).OfType<CpoSession>()
+                    .Select(each => Count(records, each)),
+            ];
             await WriteAsync([rows => Save(rows, place, last.Place, counts)], ct);
         }
 
@@ -253,19 +304,20 @@ internal sealed class Bookkeeper(
         };
     }
 
-    /// <summary>Books rebates and payments. Those from before the journal keep their time.
-    /// </summary>
+    /// <summary>Books rebates and payments. Those that an upgrade or a restore finds keep their
+    /// own time.</summary>
     private async Task BookSettlementsAsync(CancellationToken ct)
     {
-        HistoryView history = sources().History;
-        Settlements items = new(history.State.Network, ledger.Self);
-        IEnumerable<Period> periods = _hasAllPeriods
-            ? history.State.Periods.Values
-            : Enumerable.Range(1, history.State.OpenPeriodNumber).Select(history.Period)
-                .OfType<Period>();
+        SessionSources records = sources();
+        LedgerState state = records.History.State;
+        long reason = ReasonOf(records);
+        bool isFound = store.Read(rows => rows.Journal.FindPlace(Settled)) != reason;
+        int first = isFound ? 1 : Math.Min(_firstUnpaidPeriod, state.OpenPeriodNumber);
+        Settlements items = new(state.Network, ledger.Self);
         List<(JournalAccount Account, JournalItem Item)> changed =
         [
-            .. periods.SelectMany(items.Of),
+            .. Enumerable.Range(first, state.OpenPeriodNumber - first)
+                .Select(records.History.Period).OfType<Period>().SelectMany(items.Of),
             .. agreements().SelectMany(Adjustment.List).SelectMany(items.Of),
             .. store.Read(rows => rows.Outside.ListDebts())
                 .Where(each => each.ClosedAt is not null).Select(items.Of),
@@ -273,15 +325,15 @@ internal sealed class Bookkeeper(
         changed.RemoveAll(x => _settled.TryGetValue((x.Account, x.Item.Id), out Money booked)
             && booked == x.Item.Total);
 
-        JournalDays days = new(history.State);
-        bool isFirst = store.Read(rows => rows.Journal.FindPlace(Settled)) is null;
+        LedgerBooking booking = new(records, ledger.Now());
         List<Action<BillRows>> writes = changed.ConvertAll<Action<BillRows>>(each => rows =>
         {
-            Timestamp at = isFirst ? each.Item.StartedAt : ledger.Now();
-            rows.Journal.Book(each.Account, each.Item with { StartedAt = at }, at, days);
+            Timestamp at = isFound ? each.Item.StartedAt : ledger.Now();
+            booking.Book(rows.Journal, each.Account, each.Item with { StartedAt = at }, at);
         });
-        await WriteAsync(isFirst ? [.. writes, x => x.Journal.SetPlace(Settled, 1)] : writes, ct);
+        await WriteAsync(
+            isFound ? [.. writes, rows => rows.Journal.SetPlace(Settled, reason)] : writes, ct);
         changed.ForEach(each => _settled[(each.Account, each.Item.Id)] = each.Item.Total);
-        _hasAllPeriods = true;
+        _firstUnpaidPeriod = state.Periods.Keys.DefaultIfEmpty(1).Min();
     }
 }

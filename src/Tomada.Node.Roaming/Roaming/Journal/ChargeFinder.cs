@@ -98,6 +98,7 @@ internal sealed class ChargeFinder(SessionSources sources)
             { Cdr.State: CdrState.Disputed } => ChargeState.Disputed,
             { Cdr.State: CdrState.Credited } => ChargeState.Credited,
             { Cdr: not null } => ChargeState.Issued,
+            { IsSettledDirectly: true } => ChargeState.Settled,
             { HasEnded: false } => ChargeState.Charging,
             _ => session.Owner == sources.Self ? ChargeState.Own : ChargeState.Ended,
         };

@@ -25,7 +25,8 @@ internal sealed class ChargePricer(SessionSources sources)
             return charge with { IsPlanMissing = true };
         }
 
-        CpoSession? local = Digest.TryParse(charge.Id, out Digest id) ? sources.Cpo!.Find(id) : null;
+        CpoSession? local =
+            Digest.TryParse(charge.Id, out Digest id) ? sources.Cpo!.Find(id) : null;
         if (session is { Voucher.Voucher: var voucher, Cdr: null } && charge.RecordedAt is null
             && (session.Owner == sources.Self || plan is null))
         {
@@ -126,7 +127,7 @@ internal sealed class ChargePricer(SessionSources sources)
     private RetailPrice? PriceWithoutReport(
         DriverSession session, PinnedPlan plan, EvseId evse, ReportedPeriods periods, Money total)
     {
-        // A credited charge has only the amount after the credit, so the CPO's last progress is used.
+        // A credited charge has only its remaining amount, so the CPO's last progress is used.
         Money? remaining = null;
         if (session.Cdr is { State: CdrState.Credited, Owed: var owed })
         {

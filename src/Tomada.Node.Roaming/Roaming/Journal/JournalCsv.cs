@@ -48,7 +48,8 @@ internal sealed class JournalCsv(
                 line.Id, line.Corrects, $"{line.Day:O}", KindOf(line),
                 $"{line.Account}".ToUpperInvariant(), item.Party, item.Driver, item.DriverName,
                 JournalItem.NameOf(item.Type), item.Id, item.Location, item.Evse,
-                isCharge ? item.StartedAt : null, isCharge && at == 0 ? line.EnergyWh : null, period,
+                isCharge ? item.StartedAt : null, isCharge && at == 0 ? line.EnergyWh : null,
+                period,
                 isInvoiced && period is { } number
                     ? numbers.Find(
                         number, item.Party!.Value, part.Net.Currency,
@@ -87,7 +88,8 @@ internal sealed class JournalCsv(
         // A credit that came before the netting only lowered the charge in its own period.
         Dispute? refund = line.Before is null ? null : _finder.FindDispute(item.Charge)?.Parts()
             .FirstOrDefault(each => each.Corrects is not null
-                && each.Admitted.Amount <= item.Cost.Amount && item.Cost.Amount < each.Total.Amount);
+                && each.Admitted.Amount <= item.Cost.Amount
+                && item.Cost.Amount < each.Total.Amount);
         return (refund is null ? _finder.Find(item.Charge)?.Period : refund.SettledIn, null);
     }
 }

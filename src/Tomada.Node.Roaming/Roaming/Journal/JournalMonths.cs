@@ -23,13 +23,14 @@ internal sealed class JournalMonths(HandlerLedger ledger, Bookkeeper keeper)
             rows.Journal.Sum(kind, month.First.DayNumber, month.Plus(1).First.DayNumber));
     }
 
-    /// <summary>Prepares a month's export. Returns true if it has ended, and gets no more lines.
-    /// </summary>
-    public async Task<bool> CloseAsync(BillMonth month, CancellationToken ct)
+    /// <summary>Prepares a month's export, and returns whether it has ended. It then gets no more
+    /// lines, unless the history that is still missing may bring some.</summary>
+    public async Task<bool> CloseAsync(BillMonth month, bool hasHistory, CancellationToken ct)
     {
         bool hasEnded = month.First < Current.First;
         await keeper.CatchUpAsync(ct);
-        if (hasEnded && keeper.Store.Read(rows => rows.Journal.FirstOpenDay <= month.First))
+        bool isOpen = keeper.Store.Read(rows => rows.Journal.FirstOpenDay <= month.First);
+        if (hasEnded && hasHistory && isOpen)
         {
             await keeper.Store.WriteEachAsync([month], (rows, x) => rows.Journal.Close(x), ct);
         }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microsoft.Data.Sqlite;
 using Tomada.Charging;
 using Tomada.Node.Roaming.Cards;
@@ -35,8 +36,8 @@ internal sealed class JournalUpgrade(SqliteConnection db)
             "SELECT month, leg, driver, name, bytes, sha256 FROM bill_lines ORDER BY number",
             row =>
             {
-                BillMonth month = BillMonth.Parse(row.GetString(0));
-                if (!RowHash.Matches("bill_lines", row.GetString(0), row.Blob(4), row.Blob(5)))
+                string month = row.GetString(0);
+                if (!RowHash.Matches("bill_lines", month, row.Blob(4), row.Blob(5)))
                 {
                     KeepDamaged(JournalAccount.Drivers, row.GetString(1), month, row.Blob(4));
                     return;
@@ -46,7 +47,7 @@ internal sealed class JournalUpgrade(SqliteConnection db)
                 _journal.Append(
                     line with
                     {
-                        Period = month.Number,
+                        Period = BillMonth.Parse(month).Number,
                         Before = line.Before is null ? null : WithRole(line.Before),
                         Item = WithRole(line.Item) with
                         {
@@ -76,7 +77,7 @@ internal sealed class JournalUpgrade(SqliteConnection db)
             {
                 int period = row.GetInt32(0);
                 int? corrects = row.IsDBNull(1) ? null : row.GetInt32(1);
-                BillMonth month = new(new DateOnly(period / 100, period % 100, 1));
+                string month = FormattableString.Invariant($"{period / 100}-{period % 100:00}");
                 string key = FormattableString.Invariant($"{period} {corrects}");
                 if (!RowHash.Matches("outside_lines", key, row.Blob(2), row.Blob(3)))
                 {
@@ -89,7 +90,8 @@ internal sealed class JournalUpgrade(SqliteConnection db)
                     ToItem(sale, row.IsDBNull(5) ? sale.EndedAt : new(row.GetInt64(5)));
 
                 // These lines have no time of their own. A month can be closed before it begins.
-                long firstMs = Math.Min(days.StartOf(month.First).UnixMs, now.UnixMs);
+                long firstMs =
+                    Math.Min(days.StartOf(BillMonth.Parse(month).First).UnixMs, now.UnixMs);
                 Timestamp at = new(Math.Max(sale.EndedAt.UnixMs, firstMs));
                 JournalLine line = corrects is null
                     ? new(row.GetInt32(6), at, item, null)
@@ -108,8 +110,13 @@ internal sealed class JournalUpgrade(SqliteConnection db)
 
     /// <summary>A damaged line stays damaged, so that its month's export fails instead of lacking
     /// it, and its session is not billed again.</summary>
-    private void KeepDamaged(JournalAccount account, string leg, BillMonth month, byte[] bytes) =>
+    private void KeepDamaged(JournalAccount account, string leg, string month, byte[] bytes)
+    {
+        // The month itself can be the damaged part.
+        _ = DateOnly.TryParseExact(
+            month, "yyyy-MM", CultureInfo.InvariantCulture, default, out DateOnly first);
         db.Execute(
             "INSERT INTO journal VALUES (NULL, ?1, ?2, ?3, ?4, NULL, NULL, NULL, ?5, x'')",
-            (int)account, leg, month.First.DayNumber, month.Number, bytes);
+            (int)account, leg, first.DayNumber, new BillMonth(first).Number, bytes);
+    }
 }

@@ -39,7 +39,7 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
                 {
                     Location = sources.NamePlace(charge).Location,
                 };
-                writes.Add(rows => Book(rows, due.Account, item, charge.RecordedAt!.Value));
+                writes.Add(rows => Book(rows, due.Account, item, charge.RecordedAt ?? now));
             }
 
             // An ad hoc session counts once: by the CPO's record, or else by its newest CDR.
@@ -56,9 +56,9 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
         return rows => writes.ForEach(write => write(rows.Journal));
     }
 
-    /// <summary>A charge has the ledger's time, so that it gets the same day whenever it is found.
-    /// </summary>
-    private void Book(JournalRows rows, JournalAccount account, JournalItem item, Timestamp issued)
+    /// <summary>An item's first line has the time of its record, so that it gets the same day
+    /// whenever it is found.</summary>
+    public void Book(JournalRows rows, JournalAccount account, JournalItem item, Timestamp issued)
     {
         try
         {

@@ -99,14 +99,12 @@ internal sealed class OutsideLineRows(SqliteConnection db)
     {
         JournalLine? last = Journal.FindLast(JournalAccount.Partners, $"{leg}");
         JournalLine? live = last is { CorrectsPeriod: null } ? last : null;
-        if (live is not null && live.Item.Party == sale?.Party
-            && live.Item.IsReverseCharged == sale!.IsReverseCharged
-            && live.Item.Parts.SequenceEqual(sale.Parts))
+        int closed = FindClosed();
+        if (live is not null && IsSame(live.Item, sale, isInvoiced: live.Period <= closed))
         {
             return;
         }
 
-        int closed = FindClosed();
         int period = Math.Max(days.MonthOf(at).Number, MonthAfter(closed));
         period = Math.Max(period, last?.Period ?? 0);
         if (live is not null)
@@ -149,6 +147,21 @@ internal sealed class OutsideLineRows(SqliteConnection db)
         debt.ByHandAt.UnixMs);
 
     private static int MonthAfter(int month) => month % 100 == 12 ? month + 89 : month + 1;
+
+    /// <summary>Release 1.3 lowered the energy with the amount. That alone corrects no invoice.
+    /// </summary>
+    private static bool IsSame(JournalItem booked, JournalItem? sale, bool isInvoiced)
+    {
+        if (booked.Party != sale?.Party || booked.IsReverseCharged != sale!.IsReverseCharged)
+        {
+            return false;
+        }
+
+        return isInvoiced && booked.EnergyWh < sale.EnergyWh
+            ? booked.Parts.Select(x => (x.RateMicros, x.Net, x.Tax))
+                .SequenceEqual(sale.Parts.Select(x => (x.RateMicros, x.Net, x.Tax)))
+            : booked.Parts.SequenceEqual(sale.Parts);
+    }
 
     private static OutsideLine ToLine(JournalLine line)
     {

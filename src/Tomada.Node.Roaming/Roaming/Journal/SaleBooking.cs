@@ -65,31 +65,30 @@ internal sealed class SaleBooking(HandlerLedger ledger, SessionSources sources)
             return ReadPartner(mark, session);
         }
 
+        LedgerBooking shared = new(sources, ledger.Now());
+        bool isOwn = session?.Owner == sources.Self;
         if (session is { Voucher: not null, Cdr: null, HasStarted: true }
-            && (session.Owner == sources.Self || session.IsSettledDirectly == true))
+            && (isOwn ? session.HasEnded : session.IsSettledDirectly == true))
         {
             // No CDR comes for a session that is settled directly, so its last report counts.
             CompanyCharge own = _pricer.Price(_finder.Of(session)) with { Id = $"{mark.Leg}" };
-            bool isFinal = session.Owner != sources.Self || (session.HasEnded && !own.IsEstimate);
-            JournalItem? sold = isFinal ? ToItem(own) : null;
-            return rows => BookDriver(rows, mark, sold);
+            JournalItem? sold = own.IsEstimate ? null : ToItem(own);
+            return shared.Prepare(isOwn ? [] : [own]) + (rows => BookDriver(rows, mark, sold));
         }
 
         List<CompanyCharge> charges = _finder.Find(mark.Leg).ConvertAll(_pricer.Price);
-        Action<BillRows> bookShared = new LedgerBooking(sources, ledger.Now()).Prepare(charges);
-        bool isOwnDriver = charges.TrueForAll(each => each.Emsp == sources.Self);
-        JournalItem? sale = isOwnDriver ? Sum(charges) : null;
-        return rows =>
+        bool isForDriver = charges is []
+            || charges.Exists(each => each.Emsp == sources.Self && each.Type != ChargeType.Penalty);
+        if (!isForDriver)
         {
-            bookShared(rows);
-            if (isOwnDriver)
-            {
-                BookDriver(rows, mark, sale);
-                return;
-            }
+            return shared.Prepare(charges) + (rows => rows.Remove(mark));
+        }
 
-            rows.Remove(mark);
-        };
+        // The history can lack the newest CDR that the eMSP's record names.
+        bool isBehind = session?.Cdr is { Session: var newest }
+            && !charges.Exists(each => each.Id == $"{newest}");
+        JournalItem? sale = isBehind ? null : Sum(charges);
+        return shared.Prepare(charges) + (rows => BookDriver(rows, mark, sale));
     }
 
     private Action<BillRows> ReadPartner(BillMark mark, DriverSession session)

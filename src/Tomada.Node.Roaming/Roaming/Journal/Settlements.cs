@@ -27,13 +27,17 @@ internal sealed class Settlements(Digest network, CompanyId self)
     {
         PaymentReference reference = PaymentReference.Of(network, debt);
         Timestamp at = debt.Credit?.At ?? debt.Rebate!.ComputedAt;
-        yield return (
-            debt.Seller == self ? JournalAccount.Members : JournalAccount.Purchases,
-            JournalItem.Of($"{reference}", ChargeType.Rebate, at, debt.Book.Partner, ChangeOf(debt))
-                with
-            {
-                IsReverseCharged = IsReverseCharged(debt) ? true : null,
-            });
+
+        // A rebate that only the partner has computed is a claim that nobody has checked.
+        if (debt.Rebate is not { Own: null })
+        {
+            JournalItem item = JournalItem.Of(
+                $"{reference}", ChargeType.Rebate, at, debt.Book.Partner, ChangeOf(debt));
+            yield return (
+                debt.Seller == self ? JournalAccount.Members : JournalAccount.Purchases,
+                item with { IsReverseCharged = IsReverseCharged(debt) ? true : null });
+        }
+
         if (debt.State == AdjustmentState.Paid)
         {
             yield return Pay(reference, at, debt.Payer, debt.Payee, debt.Transfer);
@@ -44,8 +48,7 @@ internal sealed class Settlements(Digest network, CompanyId self)
         debt.Credit?.Terms.IsReverseCharged ?? SumsOf(debt).All(each => each.IsReverseCharged);
 
     private static IEnumerable<RebateSum> SumsOf(Adjustment debt) =>
-        (debt.Rebate!.Own ?? debt.Rebate.Partners!).Sums
-            .Where(each => each.Net.Currency == debt.Total.Currency);
+        debt.Rebate!.Own!.Sums.Where(each => each.Net.Currency == debt.Total.Currency);
 
     /// <summary>Returns by how much an adjustment changes what the buyer owes, beyond the lines of
     /// its charge.</summary>

@@ -39,7 +39,9 @@ public sealed class PartnerUpkeepTests : IAsyncDisposable
 
         // As if only drivers.db had lost this sale.
         LegId lost = await ChargeAsync(hub, 150, owed: 55);
-        await Own.Emsp.Bills.WriteEachAsync([lost], (x, leg) => x.Outside.Book(leg, null, 0), Stop);
+        await Own.Emsp.Bills.WriteEachAsync(
+            [lost], (rows, leg) => rows.Outside.Book(leg, null, Own.Ledger.Now(), new(Own.State)),
+            Stop);
         Digest held = await HoldAsync();
         int transaction = await _world.Charger.StartAsync(Card);
         await Eventually.UntilAsync(() => Latest is { State: CpoState.Charging, HasPayer: true });

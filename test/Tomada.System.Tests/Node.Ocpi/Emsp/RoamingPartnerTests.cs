@@ -133,7 +133,8 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         Assert.Equal("de-xyz 120 0 120, fr-abc -90 -9 -99", await InvoiceAsync(month.Plus(1)));
         Assert.Equal(statement, await _world.ControlAsync($"statements/{month.Number}/file"));
         LegId leg = Own.Cpo.Store.FindLatest(PartnerWorld.Evse)!.Voucher!.Leg;
-        Assert.Null(Own.Emsp.Bills.Read(rows => rows.FindLast(leg)));
+        Assert.Null(
+            Own.Emsp.Bills.Read(rows => rows.Journal.FindLast(JournalAccount.Drivers, $"{leg}")));
     }
 
     [Fact]
