@@ -17,7 +17,7 @@ public sealed class InvoiceNumberTests
     [InlineData(100, December + "-R1", "None Paid", null)]
     [InlineData(200, November + ", " + December, "Paid Paid", null)]
     [InlineData(60, November, "Underpaid None", null)]
-    [InlineData(150, November + " " + December, "Unclear Unclear", null)]
+    [InlineData(150, November + " " + December, "Paid Underpaid", null)]
     [InlineData(100, "BBB-0123ABCD-202610-P-FR-ABC-EUR", "None None", "UnknownReference")]
     [InlineData(100, "CCC-0123ABCD-202611-P-FR-ABC-EUR", "None None", "DamagedReference")]
     public void A_transfer_pays_the_invoices_whose_numbers_it_quotes(
