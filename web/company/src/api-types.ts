@@ -3052,6 +3052,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/journal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Add up a month's sales, purchases and payments.
+         * @description Role: `look`.
+         */
+        get: operations["getJournal"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/journal/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download those lines as CSV. A past month then gets no more lines.
+         * @description Role: `look`.
+         */
+        get: operations["getJournalFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/driver-bills": {
         parameters: {
             query?: never;
@@ -3905,6 +3945,13 @@ export interface components {
             /** @description What remains of it, at the list price with tax. */
             owed: components["schemas"]["Money"];
         };
+        /** @description A CDR that has a credit outside the ledger. */
+        AdjustedCdr: {
+            /** @description Its ID. */
+            id: string;
+            /** @description What remains of its total after all credits. */
+            remaining: components["schemas"]["Money"];
+        };
         /** @description A signed credit of one charge. */
         AdjustedCharge: {
             /** @description The refund and its payment. */
@@ -4394,6 +4441,8 @@ export interface components {
             before?: number;
             /** @description The disputes and revocations of the charges on this page. A CDR that was netted before them keeps the state SETTLED. */
             disputes: null | components["schemas"]["LedgerDispute"][];
+            /** @description This company's CDRs on this page that have a credit outside the ledger. */
+            adjusted: components["schemas"]["AdjustedCdr"][];
         };
         /** @description The result of verifying every stored block. */
         Chain: {
@@ -5780,6 +5829,27 @@ export interface components {
             invitation: string;
             /** @description The digests of the invitation's breaks, which you have confirmed. Default: none. */
             acceptBreaks?: string[];
+        };
+        /** @description The sums of a month's journal, with tax and after credits and rebates. Amounts are listed by currency. */
+        Journal: {
+            /** @description The month, such as 2026-12. */
+            month: string;
+            /** @description The time zone of its days. */
+            timeZone: string;
+            /** @description Whether it has ended. */
+            ended: boolean;
+            /** @description False if the node lacks a part of the history, or has not booked all of it yet. */
+            complete: boolean;
+            /** @description Sales to the company's own drivers and guests, at any CPO. */
+            drivers: components["schemas"]["Money"][];
+            /** @description Sales to roaming partners. */
+            partners: components["schemas"]["Money"][];
+            /** @description Sales to other members. */
+            members: components["schemas"]["Money"][];
+            /** @description Purchases from other members. */
+            purchases: components["schemas"]["Money"][];
+            /** @description Payments from members and roaming partners, less those to them. */
+            payments: components["schemas"]["Money"][];
         };
         /** @description The eMSP accepts a CDR, so that its amount can be netted. */
         LedgerAcceptCdr: {
@@ -7782,13 +7852,13 @@ export interface components {
             /** @description Set if this node has not counted all blocks: the totals lack charges from before this time. */
             countedSince: null | components["schemas"]["Time"];
         };
-        /** @description The sessions at this company's EVSEs on one day, in UTC. */
+        /** @description One day in the time zone of the network's periods, or else in UTC. */
         OverviewDay: {
-            /** @description The start of the day. */
+            /** @description Its date, as the start of that date in UTC. */
             day: components["schemas"]["Time"];
             /**
              * Format: int64
-             * @description The number of sessions.
+             * @description The sessions that started at this company's EVSEs on that day.
              */
             sessions: number;
             /**
@@ -7796,7 +7866,7 @@ export interface components {
              * @description Their energy, in Wh.
              */
             energyWh: number;
-            /** @description Their total for each currency, plus the no-show fees and penalties that the company is owed, less the credits of that day. */
+            /** @description What their payers owe with tax, plus the no-show fees and penalties that the company is owed, less the credits and rebates of that day. */
             revenue: components["schemas"]["Money"][];
             /** @description The part of it that other companies owe. */
             roamingRevenue: components["schemas"]["Money"][];
@@ -8875,6 +8945,10 @@ export interface components {
              * @description The number of the card that started the session.
              */
             card: null | number;
+            /** @description The roaming partner that pays. `emsp` is then this company, which authorized the session for it. */
+            partner: null | string;
+            /** @description What the payer owes after all credits: an own driver, a roaming partner or another member. Null if nobody pays, or if the amount is unknown. */
+            billed: null | components["schemas"]["Money"];
             /** @description What an own driver pays under a retail plan; null without a plan. */
             retail: null | components["schemas"]["Retail"];
             /** @description True if the driver may have a plan, but this node has no record of which one applied, as after a restore. Staff must decide what to bill. */
@@ -8906,7 +8980,7 @@ export interface components {
             billed: components["schemas"]["Money"][];
             /** @description The margin of retail plans, without tax and rebates. */
             margin: components["schemas"]["Money"][];
-            /** @description What other companies owe this one. */
+            /** @description What other members and roaming partners owe this company. */
             receivable: components["schemas"]["Money"][];
             /** @description What this company owes others. */
             payable: components["schemas"]["Money"][];
@@ -13900,6 +13974,58 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OcpiCheck"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getJournal: {
+        parameters: {
+            query?: {
+                /** @description A month such as `2026-12`. Default: the last that has ended. */
+                month?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Journal"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getJournalFile: {
+        parameters: {
+            query?: {
+                /** @description A month such as `2026-12`. Default: the last that has ended. */
+                month?: string;
+                /** @description If true, begin with a byte order mark, so that Excel reads accents. */
+                bom?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
                 };
             };
             "4XX": components["responses"]["Problem"];
