@@ -96,6 +96,12 @@ async function enable(page: Page): Promise<void> {
   await expect(row(page, 'br-mar')).toContainText('Off');
   await expect(row(page, 'br-sol')).toContainText(/Enabled\s*Same as the connection/);
   await expect(row(page, 'br-lua')).toContainText(/Enabled\s*Volume.*R\$5,000\.00/s);
+  await expect(row(page, 'br-lua')).toContainText(/Tax charged\s*\(proposed\)/);
+  for (const treatment of ['Reverse charge', 'Tax charged']) {
+    await act(page, 'Set tax treatment', (dialog) => dialog.getByRole('combobox').first().selectOption(treatment));
+    await expect(row(page, 'br-lua')).toContainText(treatment);
+  }
+  await expect(row(page, 'br-lua')).not.toContainText('(proposed)');
   await glance(page, 'the eMSPs of a hub');
 }
 

@@ -31,6 +31,12 @@ internal sealed class OutsideParties(HandlerLedger ledger, EmspStore store)
             : (request, why);
     }
 
+    /// <summary>Proposes a treatment from the two countries. Members that have voted for reverse
+    /// charge expect it across every border, and the others only within the EU.</summary>
+    public static bool ProposesReverseCharge(CompanyId seller, CompanyId party, Rules rules) =>
+        EuVat.CrossesBorder([seller.CountryCode, party.CountryCode])
+        || ReverseCharging.Applies(rules, party, seller);
+
     /// <summary>Gives a session its payer's tax treatment. One that is billed again keeps its own.
     /// </summary>
     public static BackendUse? AddTreatment(
@@ -132,10 +138,7 @@ internal sealed class OutsideParties(HandlerLedger ledger, EmspStore store)
         },
         CancellationToken.None);
 
-    /// <summary>Without a choice, the two countries decide. Members that have voted for reverse
-    /// charge expect it across every border, and the others only within the EU.</summary>
     private static bool IsReverseCharged(HandlerLedger ledger, SessionRows rows, CompanyId id) =>
         rows.Parties.FindReverseCharge(id)
-        ?? (EuVat.CrossesBorder([ledger.Self.CountryCode, id.CountryCode])
-            || ReverseCharging.Applies(ledger.State().Rules, id, ledger.Self));
+        ?? ProposesReverseCharge(ledger.Self, id, ledger.State().Rules);
 }

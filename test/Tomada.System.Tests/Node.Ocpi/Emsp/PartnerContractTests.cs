@@ -1,6 +1,7 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
@@ -114,6 +115,19 @@ public sealed class PartnerContractTests : IAsyncDisposable
         Assert.Contains("FR-ABC to 'charged'", back.Output);
         await WaitForBothAsync(22 + 33 + 26);
     }
+
+    [Theory]
+    [InlineData("nl-two", false, true)]
+    [InlineData("de-one", false, false)]
+    [InlineData("de-one", true, false)]
+    [InlineData("ch-one", false, false)]
+    [InlineData("ch-one", true, true)]
+    public void Reverse_charge_is_proposed_across_an_EU_border_or_after_a_vote(
+        string party, bool isVoted, bool isProposed) => Assert.Equal(
+        isProposed,
+        OutsideParties.ProposesReverseCharge(
+            CompanyId.Parse("de-aaa"), CompanyId.Parse(party),
+            Rules.Default with { ReverseCharge = isVoted }));
 
     [Fact]
     public async Task A_partner_without_credit_CDRs_gets_no_second_CDR_for_a_change_of_tax()
