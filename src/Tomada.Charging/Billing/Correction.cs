@@ -10,15 +10,17 @@ namespace Tomada.Charging;
 /// <param name="Amount">The most that is billed, taxes included.</param>
 /// <param name="Request">Present while the eMSP's staff have not decided about it.</param>
 /// <param name="BillsAllTime">Whether the amount needs time that the station left unbilled.</param>
+/// <param name="PayerMaximum">The most that is billed under the payer's plan, with tax.</param>
 public sealed record Correction(
     Timestamp? Start = null, Money? Amount = null, PaymentRequest? Request = null,
-    bool? BillsAllTime = null)
+    bool? BillsAllTime = null, Money? PayerMaximum = null)
 {
     public static Codec<Correction> Codec { get; } = RecordCodec<Correction>.Part()
         .OptionalValue(1, "start", x => x.Start, Timestamp.Codec)
         .OptionalValue(2, "amount", x => x.Amount, Money.Codec)
         .Optional(3, "request", x => x.Request, PaymentRequest.Codec)
-        .OptionalValue(4, "billsAllTime", x => x.BillsAllTime, Codecs.Bool);
+        .OptionalValue(4, "billsAllTime", x => x.BillsAllTime, Codecs.Bool)
+        .OptionalValue(5, "payerMaximum", x => x.PayerMaximum, Money.Codec);
 }
 
 /// <summary>A CPO asks an eMSP's staff to pay for a session that no voucher covers.</summary>

@@ -67,33 +67,46 @@ public static class CorrectionPolicy
             : null;
 
     /// <summary>
-    /// Finds the list amount for which the payer owes what staff have typed. A plan above the list
-    /// price skips some amounts, and the payer then owes the next lower one.
+    /// Finds the list amount for which the payer owes exactly what staff have typed. A plan above
+    /// the list price skips some amounts, so it then also needs a maximum.
     /// </summary>
     /// <param name="owed">What the payer shall owe.</param>
     /// <param name="full">The tariff's price of the whole session.</param>
-    /// <param name="owedAt">Returns what the payer owes for a list amount.</param>
-    public static (Money List, Objection? Why) FindListAmount(
-        Money owed, Money full, Func<Money, Money> owedAt)
+    /// <param name="owedAt">Returns what the payer owes for a list amount and a maximum.</param>
+    public static (Money List, Money? Maximum, Objection? Why) FindListAmount(
+        Money owed, Money full, Func<Money, Money?, Money> owedAt)
     {
-        (Money least, Money most) = (owedAt(Money.Zero(full.Currency)), owedAt(full));
+        (Money least, Money most) = (owedAt(Money.Zero(full.Currency), null), owedAt(full, null));
         if (owed.Currency != most.Currency || owed.Amount < least.Amount
             || owed.Amount > most.Amount)
         {
-            return (full, new(
+            return (full, null, new(
                 $"its payer can be billed {least} to {most}, so the amount cannot be {owed}",
                 $"O pagador pode ser cobrado de {least} a {most}, e o valor não pode ser {owed}."));
         }
 
-        (long fits, long exceeds) = (0, full.Amount + 1);
-        while (exceeds - fits > 1)
+        Money list = FindHighest(full.Amount, each => owedAt(each, null));
+        if (owedAt(list, null) == owed)
         {
-            long middle = fits + ((exceeds - fits) / 2);
-            bool isTooMuch = owedAt(full with { Amount = middle }).Amount > owed.Amount;
-            (fits, exceeds) = isTooMuch ? (fits, middle) : (middle, exceeds);
+            return (list, null, null);
         }
 
-        return (full with { Amount = fits }, null);
+        // Under reverse charge, the maximum has the tax that the typed amount lacks.
+        list = list with { Amount = list.Amount + 1 };
+        return (list, FindHighest(Money.AmountMax, each => owedAt(list, each)), null);
+
+        Money FindHighest(long limit, Func<Money, Money> price)
+        {
+            (long fits, long exceeds) = (0, limit + 1);
+            while (exceeds - fits > 1)
+            {
+                long middle = fits + ((exceeds - fits) / 2);
+                bool isTooMuch = price(full with { Amount = middle }).Amount > owed.Amount;
+                (fits, exceeds) = isTooMuch ? (fits, middle) : (middle, exceeds);
+            }
+
+            return full with { Amount = fits };
+        }
     }
 
     /// <summary>Returns what another member owes for a list amount of a session. Under reverse

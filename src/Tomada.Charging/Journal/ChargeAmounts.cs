@@ -61,7 +61,7 @@ public sealed record ChargeAmounts(ChargeRole Role, AmountDue? Sale, AmountDue? 
         CompanyId cpo = charge.Evse.Company;
 
         // Nobody owes anything for a held session until staff decide.
-        if (charge is not { Remaining: { } left, Emsp: { } emsp, State: not ChargeState.Held })
+        if (charge is not { Remaining: { } left, Emsp: { } emsp, Status: not ChargeState.Held })
         {
             return new(role, null, null);
         }

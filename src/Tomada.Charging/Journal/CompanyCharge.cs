@@ -37,7 +37,7 @@ public enum ChargeState
 /// </summary>
 /// <param name="Id">The ID of its CDR or leg, or else of the CPO's record.</param>
 /// <param name="Type">A kind of session or fee.</param>
-/// <param name="State">Its state.</param>
+/// <param name="Status">Its state.</param>
 /// <param name="Emsp">The member that authorized it. For a roaming partner, that is the CPO.
 /// </param>
 /// <param name="Evse">The EVSE.</param>
@@ -46,7 +46,7 @@ public enum ChargeState
 /// <param name="EnergyWh">The delivered energy.</param>
 /// <param name="Remaining">The list price with tax, after all credits; null without one.</param>
 public sealed record CompanyCharge(
-    string Id, ChargeType Type, ChargeState State, CompanyId? Emsp, EvseId Evse,
+    string Id, ChargeType Type, ChargeState Status, CompanyId? Emsp, EvseId Evse,
     Timestamp StartedAt, Timestamp At, long EnergyWh, Money? Remaining)
 {
     /// <summary>The reservation, or the leg of the voucher.</summary>
@@ -86,7 +86,7 @@ public sealed record CompanyCharge(
     public bool IsSession => Type is ChargeType.Reserved or ChargeType.AdHoc;
 
     public bool IsEstimate =>
-        State is ChargeState.Charging or ChargeState.Ended or ChargeState.Held;
+        Status is ChargeState.Charging or ChargeState.Ended or ChargeState.Held;
 
     /// <summary>What one member owes the other.</summary>
     public Money? Owed => ReverseChargedTax is { } tax ? Remaining - tax : Remaining;
@@ -185,8 +185,8 @@ public sealed record CompanyCharge(
     /// </summary>
     private CompanyCharge After(Dispute? dispute) => dispute switch
     {
-        { IsOpen: true, Lowered: { } owed } => Credit(owed) with { State = ChargeState.Disputed },
-        { IsOpen: true } => this with { State = ChargeState.Disputed },
+        { IsOpen: true, Lowered: { } owed } => Credit(owed) with { Status = ChargeState.Disputed },
+        { IsOpen: true } => this with { Status = ChargeState.Disputed },
         { State: DisputeState.Credited } => Credit(dispute.Admitted),
         _ => this,
     };
@@ -196,7 +196,7 @@ public sealed record CompanyCharge(
         Money left = ReverseCharging.WithTax(owed, Owed!.Value, ReverseChargedTax);
         return this with
         {
-            State = ChargeState.Credited,
+            Status = ChargeState.Credited,
             Remaining = left,
             Original = Original ?? Remaining,
             ReverseChargedTax = ReverseChargedTax is null ? null : left - owed,

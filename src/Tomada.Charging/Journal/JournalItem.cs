@@ -92,7 +92,7 @@ public sealed record JournalItem(
             Role = role,
             EndedAt = charge.At,
             IsReverseCharged = due.IsReverseCharged ? true : null,
-            IsWrittenOff = charge.State == ChargeState.WrittenOff ? true : null,
+            IsWrittenOff = charge.Status == ChargeState.WrittenOff ? true : null,
         };
 
     public JournalItem With(IEnumerable<TaxPart> parts)

@@ -11,7 +11,7 @@ internal static class JournalCommand
 {
     private const string Help =
         """
-        Show a month's sales, purchases and payments, or export them for your bookkeeper.
+        Show or export a month's sales, purchases and payments.
 
         The file has every line with its invoice number and its tax by rate. Once you have exported
         a month that has ended, it gets no more lines.

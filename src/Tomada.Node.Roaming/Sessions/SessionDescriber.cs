@@ -45,7 +45,7 @@ internal sealed class SessionDescriber(SessionSources sources)
     {
         ChargeNames names = sources.Name(charge);
         return new(
-            charge.Id, JournalItem.NameOf(charge.Type), EnumNames.UpperSnake($"{charge.State}"),
+            charge.Id, JournalItem.NameOf(charge.Type), EnumNames.UpperSnake($"{charge.Status}"),
             charge.Emsp?.Value, charge.Evse.Company.Value, $"{charge.Evse}", charge.StartedAt,
             charge.At, charge.EnergyWh, charge.Remaining)
         {

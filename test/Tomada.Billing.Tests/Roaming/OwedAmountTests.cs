@@ -33,6 +33,8 @@ public sealed class OwedAmountTests : IAsyncDisposable
         await publisher.OpenAsync(
             new(random.Next(50, 300), 0, 0, random.Next(2) * 90) { VatPercent = seed % 2 * 19 });
         await _network.CpoNode.Payers!.ConnectAsync([1]);
+        await _network.CpoNode.Emsp.Outside.WriteAsync(
+            rows => rows.Parties.SetReverseCharge(CompanyId.Parse("fr-001"), seed % 3 == 0));
         await AssignAsync(new(
             Currency.Brl, null, random.Next(3_000, 20_000), null, random.Next(20_000),
             PlusPerSessionMicros: random.Next(2) * 500_000));
@@ -40,16 +42,14 @@ public sealed class OwedAmountTests : IAsyncDisposable
         Money full = Review.FindOwed(session)!.Amount;
         Assert.Equal(full, (await ReadSaleAsync()).Total);
 
-        // One cent of the list price is this much for the partner.
-        long step = (full.Amount + session.Cost!.Value.Amount - 1) / session.Cost.Value.Amount;
         for (int round = 0; round < 40; round++)
         {
-            Money typed = full with { Amount = random.NextInt64(step, full.Amount + 1) };
+            Money typed = full with { Amount = random.NextInt64(1, full.Amount + 1) };
             BillChanges changes = new(Owed: typed);
             OwedAnswer shown =
                 Review.FindOwed(Review.Preview(session, null, null, changes, null).Session)!;
             Assert.Equal("fr-001", shown.Payer);
-            Assert.InRange(typed.Amount - shown.Amount.Amount, 0, step - 1);
+            Assert.Equal(typed, shown.Amount);
             if (round % 10 == 0)
             {
                 Assert.Null(await BillAsync(session, typed));

@@ -1,6 +1,7 @@
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Text;
+using Tomada.OcpiSimulator;
 
 namespace Tomada.Golden.Tests;
 
@@ -58,10 +59,34 @@ internal static class StoredResponses
                     .ForEach(ReplaceRetiredState);
             }
 
+            if (path == "/control/v1/session-history/totals")
+            {
+                MovePartners(released["json"]!, all);
+            }
+
             changes.AddRange(Compare(released, today, path, ignored(path)));
         }
 
         Assert.True(changes.Count == 0, $"{company.Id}:\n{string.Join('\n', changes)}");
+    }
+
+    /// <summary>Release 1.3 counted roaming partners as the company's own drivers.</summary>
+    private static void MovePartners(JsonNode totals, JsonNode[] all)
+    {
+        JsonNode? response = Array.Find(all, each => each.Text("path") == "/control/v1/outside");
+        if (response?["json"] is not { } outside)
+        {
+            return;
+        }
+
+        long owed = outside.Items("parties").SelectMany(each => each.Items("unpaid"))
+            .Concat(outside.Items("payments").Select(each => each["paid"]!))
+            .Sum(each => (long)each["amount"]!);
+        if (owed > 0)
+        {
+            totals["billed"]![0]!["amount"] = (long)totals["billed"]![0]!["amount"]! - owed;
+            totals["receivable"]![0]!["amount"] = (long)totals["receivable"]![0]!["amount"]! + owed;
+        }
     }
 
     /// <summary>Gives a stored rebate the values that have replaced its state.</summary>

@@ -21,7 +21,11 @@ internal sealed record ReviewResult(CpoSession Session, string? Why, string? Por
 /// <param name="Owed">What the payer shall owe, in place of the list amount.</param>
 internal sealed record BillChanges(
     Timestamp? Start = null, Money? Amount = null, CompanyId? Payer = null, string? Card = null,
-    Money? Owed = null);
+    Money? Owed = null)
+{
+    /// <inheritdoc cref="Correction.PayerMaximum"/>
+    public Money? PayerMaximum { get; init; }
+}
 
 /// <summary>Carries out what staff decide about a session.</summary>
 internal sealed class SessionReview(
@@ -254,7 +258,8 @@ internal sealed class SessionReview(
             Decided = new(end ?? usualEnd, energyWh ?? usualWh),
             Correction = new(
                 changes.Start ?? kept?.Start, changes.Amount ?? kept?.Amount,
-                BillsAllTime: changes.Amount is null ? kept?.BillsAllTime : null),
+                BillsAllTime: changes.Amount is null ? kept?.BillsAllTime : null,
+                PayerMaximum: changes.Amount is null ? kept?.PayerMaximum : changes.PayerMaximum),
             Attempt = (cdr?.Session.Attempt ?? 0) + 1,
         };
         if (CorrectionPolicy.CheckRange(billed, ledger.Now()) is { } range)
@@ -274,10 +279,9 @@ internal sealed class SessionReview(
         billed = pricing.Limit(state, ledger.Self, billed);
         if (changes.Owed is { } owed)
         {
-            (Money list, Objection? why) = FindListAmount(state, billed, owed);
-            return why is null
-                ? Bill(session, energyWh, end, changes with { Amount = list, Owed = null })
-                : Rejected(session, why);
+            (Money list, Money? most, Objection? why) = FindListAmount(state, billed, owed);
+            changes = changes with { Amount = list, PayerMaximum = most, Owed = null };
+            return why is null ? Bill(session, energyWh, end, changes) : Rejected(session, why);
         }
 
         if (changes is not { Payer: null, Card: null })
@@ -293,28 +297,29 @@ internal sealed class SessionReview(
         return objection is null ? Report(state, session, billed) : Rejected(session, objection);
     }
 
-    private (Money List, Objection? Why) FindListAmount(
+    private (Money List, Money? Maximum, Objection? Why) FindListAmount(
         LedgerState state, CpoSession billed, Money owed)
     {
         if (CorrectionPolicy.CheckCovered(state, billed) is { } uncovered)
         {
-            return (owed, uncovered);
+            return (owed, null, uncovered);
         }
 
-        CpoSession full = PriceAt(owed with { Amount = Money.AmountMax });
+        CpoSession full = PriceAt(owed with { Amount = Money.AmountMax }, null);
         if (FindOwed(full) is null)
         {
-            return (owed, new(
+            return (owed, null, new(
                 "its payer's price is not known yet. Give the list amount instead",
                 "O preço do pagador ainda não é conhecido. Informe o valor de tabela."));
         }
 
         // The cap can still rise, and the payer must not owe more than the typed amount then.
         return CorrectionPolicy.FindListAmount(
-            owed, full.Cost!.Value, list => FindOwed(PriceAt(list))!.Uncapped);
+            owed, full.Cost!.Value, (list, most) => FindOwed(PriceAt(list, most))!.Uncapped);
 
-        CpoSession PriceAt(Money list) => CorrectionPolicy.Price(
-            billed with { Correction = new(billed.Correction!.Start, list) }, list, pricing);
+        CpoSession PriceAt(Money list, Money? most) => CorrectionPolicy.Price(
+            billed with { Correction = new(billed.Correction!.Start, list, PayerMaximum: most) },
+            list, pricing);
     }
 
     private ReviewResult Report(LedgerState state, CpoSession session, CpoSession billed)

@@ -48,7 +48,7 @@ internal sealed class ChargePricer(SessionSources sources)
 
     /// <summary>A penalty is between the companies, so it is never repriced.</summary>
     private bool IsSold(CompanyCharge charge) => charge.Emsp == sources.Self
-        && charge is { Type: not ChargeType.Penalty, State: not ChargeState.Held }
+        && charge is { Type: not ChargeType.Penalty, Status: not ChargeState.Held }
         && charge.Remaining is not null;
 
     /// <summary>A restore can lose the plans together with the session.</summary>

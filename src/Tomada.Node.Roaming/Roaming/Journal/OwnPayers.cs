@@ -30,7 +30,7 @@ internal static class OwnPayers
             SignedVoucher capped = signed with { Voucher = voucher with { Cap = cap } };
             CompanyCharge charge = ChargeFinder.AddPartner(CompanyCharge.Of(local), session) with
             {
-                State = ChargeState.Own,
+                Status = ChargeState.Own,
                 Retail = OwnSale.Of(session with { Voucher = capped }, local, tariffs).Price,
             };
             return ChargeAmounts.Of(charge, voucher.Home).Sale!.Total;

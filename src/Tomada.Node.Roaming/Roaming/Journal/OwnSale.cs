@@ -38,8 +38,10 @@ internal sealed record OwnSale(ReportedPeriods Periods, TariffContent Tariff, Re
         bool isWaived = local is null ? session.IsWaived : local.State == CpoState.WrittenOff;
         PriceRule? rule = session.Plan?.RuleAt(local?.Report.Evse ?? last!.Evse, list.Currency);
         RetailTariff retail = new(rule, tariff);
+        Money? maximum = ((Money?[])[session.Plan?.Maximum, local?.Corrected?.PayerMaximum])
+            .MinBy(each => each?.Amount);
         RetailPrice price = RetailPrice.Of(
-            rule, retail.Split(voucher.TimeZone, periods, list), session.Plan?.Maximum,
+            rule, retail.Split(voucher.TimeZone, periods, list), maximum,
             isWaived ? Money.Zero(list.Currency) : null,
             local?.Most is { } asked ? (retail.Split(voucher.TimeZone, periods), asked) : null);
         return new(periods, tariff, price);
