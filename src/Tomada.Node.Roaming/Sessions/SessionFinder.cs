@@ -25,6 +25,9 @@ internal sealed class SessionFinder(SessionSources sources, int max)
 
     private IEnumerable<CompanyCharge> FindByPrefix(string text)
     {
+        // A line of the journal has the charge's ID between colons.
+        text = Array.Find(text.Split(':'), each => each.Contains('/')) ?? text;
+
         // A receipt prints its reference with an ellipsis.
         string[] parts = text.Trim().TrimEnd('…', '.').ToLowerInvariant().Split('/');
         string digits = parts[0];
