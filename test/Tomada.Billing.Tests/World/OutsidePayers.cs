@@ -6,7 +6,6 @@ using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
 
 namespace Tomada.Billing.Tests.World;

@@ -1,7 +1,6 @@
 using Tomada.Charging;
 using Tomada.Common;
 using Tomada.Ledger;
-using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Invoices;
 using Tomada.Settlement.Statements;

@@ -1,6 +1,5 @@
 using Tomada.Charging;
 using Tomada.Common;
-using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sqlite;

@@ -1,5 +1,4 @@
 using Tomada.Charging;
-using Tomada.Ledger;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage.History;

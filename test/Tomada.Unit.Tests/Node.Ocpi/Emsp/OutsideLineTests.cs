@@ -1,11 +1,9 @@
 using CsCheck;
 using Microsoft.Data.Sqlite;
 using Tomada.Charging;
-using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
-using Tomada.Testing;
 
 namespace Tomada.Node.Ocpi.Tests.Emsp;
 
