@@ -164,6 +164,18 @@ async function invoice(page: Page, month: string): Promise<void> {
   await glance(page, 'the invoices of roaming partners');
 }
 
+async function exportJournal(page: Page, month: string): Promise<void> {
+  await open(page, '#/finance/journal');
+  await page.getByRole('combobox', { name: /^Month/ }).selectOption({ label: month });
+  await expect(page.getByText('Sales to roaming partners').locator('..')).toContainText('R$2.76');
+  const lines = (await download(page.getByRole('link', { name: 'Export the journal' }))).split('\r\n');
+  for (const { party, net, tax, total } of emsps) {
+    const sale = lines.find((line) => line.includes(`,SALE,PARTNERS,${party},`));
+    expect(sale).toContain(`-P-${party.toUpperCase()}-BRL,20,false,${net},${tax},${total},BRL`);
+  }
+  await glance(page, 'the journal');
+}
+
 async function getPaid(page: Page, month: string): Promise<void> {
   await open(page, '#/finance/partners/payments');
   await act(row(page, 'br-sol'), 'Record payment', (dialog) => dialog.getByLabel('Amount').fill('1,00'));
@@ -197,6 +209,7 @@ test('a company that is alone invoices two eMSPs behind a hub', async ({ page })
     await enterDetails(page);
     await charge(page, charger, hub);
     await invoice(page, month);
+    await exportJournal(page, month);
     await getPaid(page, month);
     expect(await ask(node.company, '/cdrs'), 'the ledger').toMatchObject({ items: [] });
   } finally {

@@ -133,8 +133,8 @@ public sealed record BillPreviewAnswer(Money Cost, Money Amount, OwedAnswer? Owe
 /// the tariff gives.</param>
 /// <param name="Payer">An eMSP. The session is billed once its staff accept it.</param>
 /// <param name="Card">The ID of the card that was used. Its eMSP becomes the payer.</param>
-/// <param name="Owed">What the payer is billed under its plan. If the plan cannot give exactly this
-/// amount, the next lower one is billed. It excludes `amount`, `payer` and `card`.</param>
+/// <param name="Owed">What the payer is billed under its plan. It excludes `amount`, `payer` and
+/// `card`.</param>
 public sealed record BillSessionRequest(
     long? EnergyWh = null, Timestamp? End = null, string? Note = null, Timestamp? Start = null,
     Money? Amount = null, string? Payer = null, string? Card = null, Money? Owed = null);

@@ -67,8 +67,8 @@ public static class CorrectionPolicy
             : null;
 
     /// <summary>
-    /// Finds the list amount for which the payer owes exactly what staff have typed. A plan above
-    /// the list price skips some amounts, so it then also needs a maximum.
+    /// Finds the list amount for which the payer owes exactly what staff have typed. A plan can
+    /// skip amounts, and later corrections can round differently, so it also gets a maximum.
     /// </summary>
     /// <param name="owed">What the payer shall owe.</param>
     /// <param name="full">The tariff's price of the whole session.</param>
@@ -85,23 +85,24 @@ public static class CorrectionPolicy
                 $"O pagador pode ser cobrado de {least} a {most}, e o valor não pode ser {owed}."));
         }
 
-        Money list = FindHighest(full.Amount, each => owedAt(each, null));
-        if (owedAt(list, null) == owed)
-        {
-            return (list, null, null);
-        }
+        Money cent = owed with { Amount = 1 };
+        Money list = FindHighest(full.Amount, owed, each => owedAt(each, null));
+        list = owedAt(list, null) == owed ? list : list + cent;
 
-        // Under reverse charge, the maximum has the tax that the typed amount lacks.
-        list = list with { Amount = list.Amount + 1 };
-        return (list, FindHighest(Money.AmountMax, each => owedAt(list, each)), null);
+        // Only a payer off the ledger has a maximum. Under reverse charge, it has the tax that the
+        // typed amount lacks.
+        bool hasMaximum = owedAt(list, Money.Zero(owed.Currency)).Amount < owed.Amount;
+        return hasMaximum
+            ? (list, FindHighest(Money.AmountMax, owed - cent, x => owedAt(list, x)) + cent, null)
+            : (list, null, null);
 
-        Money FindHighest(long limit, Func<Money, Money> price)
+        Money FindHighest(long limit, Money bound, Func<Money, Money> price)
         {
             (long fits, long exceeds) = (0, limit + 1);
             while (exceeds - fits > 1)
             {
                 long middle = fits + ((exceeds - fits) / 2);
-                bool isTooMuch = price(full with { Amount = middle }).Amount > owed.Amount;
+                bool isTooMuch = price(full with { Amount = middle }).Amount > bound.Amount;
                 (fits, exceeds) = isTooMuch ? (fits, middle) : (middle, exceeds);
             }
 

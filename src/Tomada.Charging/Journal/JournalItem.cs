@@ -85,7 +85,9 @@ public sealed record JournalItem(
         Of(charge.Id, charge.Type, charge.StartedAt, due.Party, due.Parts) with
         {
             Evse = charge.Evse,
-            EnergyWh = charge.EnergyWh,
+
+            // A member's CDR that is taken back whole can be replaced by one with the same energy.
+            EnergyWh = due is { Party: not null, Total.Amount: 0 } ? 0 : charge.EnergyWh,
             Cost = charge.Owed!.Value,
             Adjusted = due.Total with { Amount = charge.Adjusted },
             Plan = due.Account == JournalAccount.Purchases ? null : charge.Plan,

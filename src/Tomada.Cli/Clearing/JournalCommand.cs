@@ -30,7 +30,7 @@ internal static class JournalCommand
     private static readonly Option<string?> s_csv = new("--csv")
     {
         HelpName = "file",
-        Description = "Write the lines as CSV to this file.",
+        Description = "Write the lines as CSV to this file, or - for standard output.",
     };
 
     public static Command Create()
@@ -47,6 +47,13 @@ internal static class JournalCommand
         if (parsed.GetValue(s_csv) is { } file)
         {
             byte[] lines = await control.JournalFileAsync(sums.Month, stop);
+            if (file == "-")
+            {
+                await using Stream output = Console.OpenStandardOutput();
+                await output.WriteAsync(lines, stop);
+                return ExitCodes.Passed;
+            }
+
             await CdrsCommand.WriteAsync(file, System.Text.Encoding.UTF8.GetString(lines), stop);
             Console.WriteLine($"Wrote {file}.");
 

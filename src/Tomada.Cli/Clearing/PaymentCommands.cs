@@ -260,6 +260,13 @@ internal static class PaymentCommands
                 + "or record it in the staff app under Finance > Roaming partners");
         }
 
+        if (typed.IsRebate)
+        {
+            throw Typed.Error(
+                $"the reference '{word}' belongs to a rebate or a credit; import your bank "
+                + "statement, or record it in the staff app under Finance > Month end");
+        }
+
         return typed.Period < open
             ? await ReadAsync(typed.Period, typed.Number, node)
             : throw Unknown($"names period {typed.Period}, which is not closed yet");

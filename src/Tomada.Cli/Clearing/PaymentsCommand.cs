@@ -173,7 +173,11 @@ internal static class PaymentsCommand
             each is { Rebate: true, Payment.IsOpen: true } && (only ?? each.Period) == each.Period);
         foreach (BankPaymentAnswer each in rebates)
         {
-            Screen.Write($"{new MatchText(node.Names).Title(each)}, refund of period {each.Period}"
+            MatchText text = new(node.Names);
+            string title = each.Expected is { } expected
+                ? $"{text.Title(each, expected - each.Booked)}, unpaid for month {each.Period}"
+                : $"{text.Title(each)}, refund of period {each.Period}";
+            Screen.Write(title
                 + (each.Hold is null ? "" : $"\n  {MatchText.Hold(each)}"));
         }
 

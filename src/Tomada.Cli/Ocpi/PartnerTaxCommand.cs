@@ -44,6 +44,11 @@ internal static class PartnerTaxCommand
                     CorrectMonth: parsed.GetValue(month)),
                 stop);
             Console.WriteLine($"Set the tax treatment of {id} to '{chosen}'.");
+            if (parsed.GetValue(month) is { } corrected)
+            {
+                Console.WriteLine($"The next invoice corrects its sessions of {corrected}.");
+            }
+
             return ExitCodes.Passed;
         });
         return command;

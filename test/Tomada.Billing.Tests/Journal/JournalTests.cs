@@ -100,6 +100,24 @@ public sealed class JournalTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_replaced_CDR_counts_once_with_its_amount_and_its_energy()
+    {
+        await _world.OpenAsync();
+        CpoSession sold = await _world.ChargeAsync(Payer.Member, 4);
+        await _world.PassAsync(TimeSpan.FromMinutes(2));
+        Assert.Null((await Review.BillAsync(sold.Id, 3_000, null, null)).Why);
+        await _world.PassAsync(TimeSpan.FromMinutes(2));
+
+        List<Dictionary<string, string>> rows = await _world.ExportAsync(CpoId, s_november);
+
+        Assert.Equal(
+            ["CREDIT -4000 -10.00", "SALE 3000 7.50", "SALE 4000 10.00"],
+            rows.Select(x => $"{x["kind"]} {x["energyWh"]} {x["total"]}").Order());
+        Assert.All(await _world.SumAsync(EmspId, new()), each => Assert.Equal(
+            (1, 3_000, 900), (each.Sessions, each.EnergyWh, Cents(each.Billed))));
+    }
+
+    [Fact]
     public async Task A_payment_is_booked_even_if_its_period_leaves_the_state_at_once()
     {
         await _world.OpenAsync();

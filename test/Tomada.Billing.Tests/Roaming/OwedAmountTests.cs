@@ -55,6 +55,12 @@ public sealed class OwedAmountTests : IAsyncDisposable
                 Assert.Null(await BillAsync(session, typed));
                 TaxPart sale = await ReadSaleAsync();
                 Assert.Equal((shown.Amount, EnergyWh), (sale.Total, sale.EnergyWh));
+
+                CpoSession stored = _network.Cpo.Store.Find(session.Id)!;
+                Assert.All(Enumerable.Range(1, 20), less => Assert.InRange(
+                    Review.FindOwed(Review.Preview(stored, EnergyWh - (37 * less), null, null, null)
+                        .Session)!.Amount.Amount,
+                    0, typed.Amount));
             }
         }
 

@@ -62,9 +62,10 @@ export const t = texts({
   'step.journal': ['Send the journal to your bookkeeper', 'Enviar o livro diário à contabilidade'],
   'step.journal.hint': [
     'One file has all sales, purchases, credits and payments of a month, with invoice numbers and tax by rate. '
-    + 'The sums below include tax.',
+    + 'Once you have exported a month that has ended, it gets no more lines. The sums below include tax.',
     'Um só arquivo traz todas as vendas, compras, estornos e pagamentos do mês, com os números das faturas e os '
-    + 'impostos por alíquota. Os totais abaixo incluem impostos.',
+    + 'impostos por alíquota. Depois de exportado, um mês encerrado não recebe mais lançamentos. '
+    + 'Os totais abaixo incluem impostos.',
   ],
   'step.next': ['Next step', 'Próxima etapa'],
   rebates: ['Rebates and credits', 'Devoluções e estornos'],

@@ -103,7 +103,10 @@
       <input inputmode="decimal" aria-invalid={amount === null} bind:value={form.amount} />
     </label>
   </div>
-  {#if session.cap}<p class="soft small">{$t('bill.cap', { amount: $cash(session.cap) })}</p>{/if}
+  <p class="soft small">
+    {$t('bill.tax')}
+    {#if session.cap && session.home !== $facts?.network.self}{$t('bill.cap', { amount: $cash(session.cap) })}{/if}
+  </p>
   <details open={session.home === null}>
     <summary>{$t('ask')}</summary>
     <p class="soft small">{$t('ask.means')}</p>

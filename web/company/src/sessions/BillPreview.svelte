@@ -26,7 +26,7 @@
     {@const { owed } = preview.data}
     {@const amount = owed?.amount ?? preview.data.amount}
     {@const cost = owed?.uncapped ?? preview.data.cost}
-    <strong>{$t('preview', { amount: $cash(amount) })}</strong>
+    <strong>{$t('preview', { amount: $cash(amount) })}</strong><br />
     {#if owed}
       {$t(owed.plan ? 'preview.plan' : 'preview.payer', {
         payer: visible($named(owed.payer)), plan: visible(owed.plan ?? ''),
@@ -34,7 +34,6 @@
     {:else}
       {$t('preview.list')}
     {/if}
-    {#if request.owed && request.owed.amount !== cost.amount}{$t('preview.lower')}{/if}
     {#if cost.amount !== amount.amount}{$t('preview.capped', { cost: $cash(cost) })}{/if}
   {:else}
     {$t('preview.wait')}

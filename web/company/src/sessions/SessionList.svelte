@@ -87,6 +87,7 @@
   const sum = (amounts: Money[] | undefined) =>
     (amounts === undefined ? '…' : amounts.map((each) => $cash(each)).join(' + ') || '—');
 
+  const mainAmount = (row: Row) => (row.partner ? row.billed : null) ?? row.amount;
   const place = (row: Row) => row.location ?? row.evse;
   const party = $derived((row: Row) => row.driverName ?? row.driver ?? $named(row.emsp ?? ''));
   const columns = $derived<Column<Row>[]>([
@@ -96,7 +97,7 @@
     fees
       ? { key: 'kind', label: $t('type'), sortBy: (row) => row.kind }
       : { key: 'energy', label: $t('energy'), sortBy: (row) => row.energyWh, isNumber: true },
-    { key: 'amount', label: $t('amount'), sortBy: (row) => row.amount?.amount ?? 0, isNumber: true },
+    { key: 'amount', label: $t('amount'), sortBy: (row) => mainAmount(row)?.amount ?? 0, isNumber: true },
     { key: 'state', label: $t('status'), sortBy: (row) => $nameOf(`state.${row.state}`) },
   ]);
 
@@ -150,7 +151,7 @@
             {detail}
           />
           {#if summed.data?.margin.length}
-            <Stat label={$t('margin')} value={sum(totals?.margin)} detail={$t('margin.how')} />
+            <Stat label={$t('margin')} value={sum(totals?.margin)} detail={$t('margin.all')} />
           {/if}
           {#if !driver}<Stat label={$t('total.visitors')} value={sum(totals?.receivable)} {detail} />{/if}
         {/if}
@@ -197,12 +198,12 @@
             {#if row.originalAmount}
               <s class="soft"><span class="hidden">{$t('original')}</span>{$cash(row.originalAmount)}</s>
             {/if}
-            {row.amount ? $cash(row.amount) : '—'}
+            {sum([mainAmount(row) ?? []].flat())}
             <small>
               {isEstimate(row) ? $t('estimate') : $nameOf(`direction.${directionOf(row, self)}`)}
             </small>
-            {#if row.partner && row.billed}
-              <small>{$t('partner.short', { amount: $cash(row.billed) })}</small>
+            {#if row.partner && row.amount}
+              <small>{$t('listPrice.short', { amount: $cash(row.amount) })}</small>
             {:else if row.retail}<small>{$t('retail.short', { amount: $cash(row.retail.total) })}</small>{/if}
           {:else}
             {#if row.planMissing}<Badge text={$t('planMissing')} tone="bad" />{/if}

@@ -40,10 +40,6 @@ export const t = texts({
     'This is the list price. The driver’s plan still applies to it.',
     'Este é o valor de tabela. O plano do motorista ainda será aplicado.',
   ],
-  'preview.lower': [
-    'This is the nearest amount that does not exceed yours.',
-    'Este é o valor mais próximo que não ultrapassa o informado.',
-  ],
   proposal: ['Proposal: {energy} for {amount}', 'Proposta: {energy} por {amount}'],
   'preview.capped': [
     'It rises to {cost} if the driver’s company authorizes that.',

@@ -84,9 +84,10 @@ export const t = texts({
   retail: ['Driver’s price', 'Preço para o motorista'],
   'retail.short': ['Driver pays {amount}', 'Motorista paga {amount}'],
   'partner.price': ['Partner’s price', 'Preço para o parceiro'],
-  'partner.short': ['Partner pays {amount}', 'Parceiro paga {amount}'],
+  'listPrice.short': ['List price {amount}', 'Preço de tabela {amount}'],
   'retail.parts': ['{plan}: {net} + {tax} tax', '{plan}: {net} + {tax} de impostos'],
   margin: ['Margin', 'Margem'],
+  'margin.all': ['Of all plans, without tax and rebates', 'De todos os planos, sem impostos nem devoluções'],
   'margin.how': ['Without tax and rebates', 'Sem impostos nem devoluções'],
   planMissing: ['Plan unknown', 'Plano desconhecido'],
   'planMissing.some': [
@@ -209,6 +210,10 @@ export const t = texts({
   'bill.end': ['End ({zone})', 'Término ({zone})'],
   'bill.amount': ['Amount at the list price ({currency}, optional)', 'Valor de tabela ({currency}, opcional)'],
   'bill.owed': ['Amount to bill ({currency}, optional)', 'Valor a faturar ({currency}, opcional)'],
+  'bill.tax': [
+    'An amount includes tax, except under reverse charge.',
+    'O valor inclui impostos, exceto na autoliquidação.',
+  ],
   'bill.energy': ['Energy (kWh)', 'Energia (kWh)'],
   'bill.cap': [
     'The driver’s company authorized at most {amount}.',
