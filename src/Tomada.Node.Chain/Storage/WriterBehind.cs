@@ -20,7 +20,6 @@ internal sealed class WriterBehind(
     /// </summary>
     internal const long BatchBytes = 128 * 1024;
 
-    // The thread wakes without the thread pool, whose only thread may be waiting for it.
     private readonly Channel<Item> _items = Channel.CreateBounded<Item>(
         new BoundedChannelOptions(itemsMax)
         {
@@ -28,6 +27,9 @@ internal sealed class WriterBehind(
             AllowSynchronousContinuations = true,
         });
 
+    // The thread wakes without the thread pool, whose only thread may be waiting for it. The
+    // channel's own wait uses the pool if an item arrives just as that wait begins.
+    private readonly object _arrival = new();
     private readonly object _resting = new();
     private readonly Lock _starting = new();
     private Thread? _thread;
@@ -35,6 +37,7 @@ internal sealed class WriterBehind(
     private string? _failure;
     private bool _isHurried;
     private bool _disposed;
+    private bool _isComplete;
 
     /// <summary>Why nothing is written any more; null while all is well.</summary>
     public string? Failure => Volatile.Read(ref _failure);
@@ -110,7 +113,13 @@ internal sealed class WriterBehind(
             _disposed = true;
         }
 
-        _items.Writer.TryComplete();
+        lock (_arrival)
+        {
+            _items.Writer.TryComplete();
+            _isComplete = true;
+            Monitor.Pulse(_arrival);
+        }
+
         Hurry();
         _thread?.Join();
     }
@@ -138,6 +147,11 @@ internal sealed class WriterBehind(
             }
         }
 
+        lock (_arrival)
+        {
+            Monitor.Pulse(_arrival);
+        }
+
         if (item.Done is not null)
         {
             Hurry();
@@ -153,9 +167,23 @@ internal sealed class WriterBehind(
         return true;
     }
 
+    /// <summary>Returns false once no more items can come.</summary>
+    private bool WaitForItem()
+    {
+        lock (_arrival)
+        {
+            while (_items.Reader.Count == 0 && !_isComplete)
+            {
+                Monitor.Wait(_arrival);
+            }
+
+            return _items.Reader.Count > 0;
+        }
+    }
+
     private void WriteAll()
     {
-        while (_items.Reader.WaitToReadAsync().AsTask().GetAwaiter().GetResult())
+        while (WaitForItem())
         {
             while (_items.Reader.TryRead(out Item? item))
             {
