@@ -169,7 +169,8 @@ async function restartAndSignIn(page: Page, node: NodeProcess): Promise<void> {
   await expect(page.getByRole('alert')).toContainText('Sign-in failed');
   await page.unrouteAll();
   await button(page, 'Try again').click();
-  await expect(page.getByRole('link', { name: /^Revenue R\$70\.20/ })).toBeVisible();
+  // The sale of R$70.20, less the rebate of R$10.53.
+  await expect(page.getByRole('link', { name: /^Revenue R\$59\.67/ })).toBeVisible();
 }
 
 test('two new companies get from one command each to a closed month', async ({
