@@ -4335,7 +4335,7 @@ export interface components {
             payer?: string;
             /** @description The ID of the card that was used. Its eMSP becomes the payer. */
             card?: string;
-            /** @description What the payer is billed under its plan. If the plan cannot give exactly this amount, the next lower one is billed. It excludes `amount`, `payer` and `card`. */
+            /** @description What the payer is billed under its plan. It excludes `amount`, `payer` and `card`. */
             owed?: components["schemas"]["Money"];
         };
         /** @description The sum of a month's lines in one currency. */
