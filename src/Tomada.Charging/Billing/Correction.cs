@@ -11,16 +11,19 @@ namespace Tomada.Charging;
 /// <param name="Request">Present while the eMSP's staff have not decided about it.</param>
 /// <param name="BillsAllTime">Whether the amount needs time that the station left unbilled.</param>
 /// <param name="PayerMaximum">The most that is billed under the payer's plan, with tax.</param>
+/// <param name="PayerNetMaximum">The same before tax, which is all that a payer owes under reverse
+/// charge.</param>
 public sealed record Correction(
     Timestamp? Start = null, Money? Amount = null, PaymentRequest? Request = null,
-    bool? BillsAllTime = null, Money? PayerMaximum = null)
+    bool? BillsAllTime = null, Money? PayerMaximum = null, Money? PayerNetMaximum = null)
 {
     public static Codec<Correction> Codec { get; } = RecordCodec<Correction>.Part()
         .OptionalValue(1, "start", x => x.Start, Timestamp.Codec)
         .OptionalValue(2, "amount", x => x.Amount, Money.Codec)
         .Optional(3, "request", x => x.Request, PaymentRequest.Codec)
         .OptionalValue(4, "billsAllTime", x => x.BillsAllTime, Codecs.Bool)
-        .OptionalValue(5, "payerMaximum", x => x.PayerMaximum, Money.Codec);
+        .OptionalValue(5, "payerMaximum", x => x.PayerMaximum, Money.Codec)
+        .OptionalValue(6, "payerNetMaximum", x => x.PayerNetMaximum, Money.Codec);
 }
 
 /// <summary>A CPO asks an eMSP's staff to pay for a session that no voucher covers.</summary>

@@ -25,6 +25,9 @@ internal sealed record BillChanges(
 {
     /// <inheritdoc cref="Correction.PayerMaximum"/>
     public Money? PayerMaximum { get; init; }
+
+    /// <inheritdoc cref="Correction.PayerNetMaximum"/>
+    public Money? PayerNetMaximum { get; init; }
 }
 
 /// <summary>Carries out what staff decide about a session.</summary>
@@ -259,7 +262,9 @@ internal sealed class SessionReview(
             Correction = new(
                 changes.Start ?? kept?.Start, changes.Amount ?? kept?.Amount,
                 BillsAllTime: changes.Amount is null ? kept?.BillsAllTime : null,
-                PayerMaximum: changes.Amount is null ? kept?.PayerMaximum : changes.PayerMaximum),
+                PayerMaximum: changes.Amount is null ? kept?.PayerMaximum : changes.PayerMaximum,
+                PayerNetMaximum:
+                    changes.Amount is null ? kept?.PayerNetMaximum : changes.PayerNetMaximum),
             Attempt = (cdr?.Session.Attempt ?? 0) + 1,
         };
         if (CorrectionPolicy.CheckRange(billed, ledger.Now()) is { } range)
@@ -280,7 +285,13 @@ internal sealed class SessionReview(
         if (changes.Owed is { } owed)
         {
             (Money list, Money? most, Objection? why) = FindListAmount(state, billed, owed);
-            changes = changes with { Amount = list, PayerMaximum = most, Owed = null };
+            changes = changes with
+            {
+                Amount = list,
+                PayerMaximum = most,
+                PayerNetMaximum = most is null ? null : owed,
+                Owed = null,
+            };
             return why is null ? Bill(session, energyWh, end, changes) : Rejected(session, why);
         }
 

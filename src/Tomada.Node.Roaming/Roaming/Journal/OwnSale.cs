@@ -40,11 +40,20 @@ internal sealed record OwnSale(ReportedPeriods Periods, TariffContent Tariff, Re
         RetailTariff retail = new(rule, tariff);
         Money? maximum = ((Money?[])[session.Plan?.Maximum, local?.Corrected?.PayerMaximum])
             .MinBy(each => each?.Amount);
-        RetailPrice price = RetailPrice.Of(
-            rule, retail.Split(voucher.TimeZone, periods, list), maximum,
+        RetailPrice price = PriceUnder(maximum);
+
+        // After another correction, the same total can round to a higher net amount.
+        while (price.Owed.Net.Amount > local?.Corrected?.PayerNetMaximum?.Amount)
+        {
+            price = PriceUnder(price.Total with { Amount = price.Total.Amount - 1 });
+        }
+
+        return new(periods, tariff, price);
+
+        RetailPrice PriceUnder(Money? most) => RetailPrice.Of(
+            rule, retail.Split(voucher.TimeZone, periods, list), most,
             isWaived ? Money.Zero(list.Currency) : null,
             local?.Most is { } asked ? (retail.Split(voucher.TimeZone, periods), asked) : null);
-        return new(periods, tariff, price);
 
         Money TotalOf(TariffContent each) => ReportPricing.Price(each, voucher.TimeZone, periods);
     }
