@@ -310,7 +310,7 @@ internal static class KnownStories
                 ClockError = -600,
                 NewPrices = new(30, 0, 0, 0),
             }),
-        ["a CDR that is taken for that of an earlier session costs no more than its total"] = Tell(
+        ["a CDR that is taken for that of an earlier session hides no sale"] = Tell(
             Protocol.Ocpi211,
             Create([s_charging, s_declining], ClockWrong, LosesCdr) with { ClockError = 600 },
             Create([new(Use.Charging, 200, 900)], OnlyCdr) with { Gap = 140 }),

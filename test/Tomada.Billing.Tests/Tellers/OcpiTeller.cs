@@ -99,11 +99,11 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
         where each.IsAboutMoney && !(each.Kind == "second-cdr" && _doubled.Contains(each.Key))
         select $"{each.Kind} {each.Key}: {each.Text}";
 
-    /// <summary>A wrong clock can make the CDRs of two sessions look like those of one.</summary>
+    /// <summary>A wrong clock can make the objects of two sessions look like those of one.
+    /// </summary>
     public override async Task SortProblemsAsync()
     {
-        foreach (OcpiProblem each in _link.Problems.FindAll(each =>
-            each.Kind == "second-cdr" && _hasWrongClock && !_doubled.Contains(each.Key)))
+        foreach (OcpiProblem each in _link.Problems.FindAll(JoinsTwoSessions))
         {
             Assert.Null(await Network.Time.RunAsync(_link.ResolveAsync(each, "separate")));
         }
@@ -115,6 +115,14 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
         _link.Dispose();
         await base.DisposeAsync();
     }
+
+    private bool JoinsTwoSessions(OcpiProblem problem) => problem.Kind switch
+    {
+        "second-cdr" => _hasWrongClock && !_doubled.Contains(problem.Key),
+        "cdr-guessed" => _sessions.Values.Any(each => each.Episode.Has(Distortion.OnlyCdr)
+            && problem.Key.Split('-')[0] == $"CDR C{each.Number}"),
+        _ => false,
+    };
 
     private async Task<BackendSession> StartAsync(TrueSession session)
     {

@@ -141,12 +141,12 @@ internal sealed record TrueSession(
     /// <summary>Returns the price of the part that the messages prove.</summary>
     public long FindProven(IEnumerable<TrueSession> all)
     {
-        bool hidesTariff =
-            HidesStart || all.Any(other => other != this && MayUseAuthorizationOf(other));
-        bool isMixedUp = all.Any(other => MayBeTakenFor(other) || other.MayBeTakenFor(this));
-        return IsFailedAttempt || LooksLikeFailedAttempt || isMixedUp
-            ? 0
-            : Math.Min(Total, (hidesTariff ? Story.AllPrices : [Prices]).Min(ProvenAt)) - Credit;
+        bool hasOtherClock = all.Any(MayGetClockOf);
+        bool hidesTariff = HidesStart || hasOtherClock
+            || all.Any(other => other != this && MayUseAuthorizationOf(other));
+        long proven = (hidesTariff ? Story.AllPrices : [Prices])
+            .Min(each => ProvenAt(each, HidesTime || hasOtherClock));
+        return IsFailedAttempt || LooksLikeFailedAttempt ? 0 : Math.Min(Total, proven) - Credit;
     }
 
     /// <summary>Returns whether the messages leave a doubt that a person may have to resolve.
@@ -172,13 +172,13 @@ internal sealed record TrueSession(
         && other.Visit.Driver == Visit.Driver && other.ClockError < TimeSpan.Zero;
 
     /// <summary>
-    /// By a wrong clock, a session without a CDR can have the time of the card's next CDR. If that
-    /// has no IDs and no session, it looks like the final values of this one.
+    /// A CDR without IDs and without a session can fit the card's earlier session whose CDR is
+    /// lost. Both are billed, but this one with the other's authorization and clock.
     /// </summary>
-    private bool MayBeTakenFor(TrueSession other) =>
+    private bool MayGetClockOf(TrueSession other) =>
         other != this && other.Visit.Driver == Visit.Driver && MayOverlap(other)
-        && Episode.Has(LosesCdr) && other.Episode.Has(OnlyCdr)
-        && (Story.Protocol == Protocol.Ocpi211 || other.Episode.Has(LacksIds));
+        && other.Episode.Has(LosesCdr) && Episode.Has(OnlyCdr)
+        && (Story.Protocol == Protocol.Ocpi211 || Episode.Has(LacksIds));
 
     /// <summary>A restarted gateway no longer knows that a boot preceded a queued start.</summary>
     private bool MayHidePowerCut(TrueSession other) =>
@@ -202,12 +202,12 @@ internal sealed record TrueSession(
         && (other.Visit.Driver, other.Visit.Evse) == (Visit.Driver, Visit.Evse)
         && (other.Visit.Wh == Visit.Wh || Episode.Has(LosesCdr));
 
-    private long ProvenAt(Prices prices)
+    private long ProvenAt(Prices prices, bool hidesTime)
     {
         Prices proven = prices with
         {
-            PerChargingHour = HidesTime || HidesCharging ? 0 : prices.PerChargingHour,
-            PerParkingHour = HidesTime || HidesPauses ? 0 : prices.PerParkingHour,
+            PerChargingHour = hidesTime || HidesCharging ? 0 : prices.PerChargingHour,
+            PerParkingHour = hidesTime || HidesPauses ? 0 : prices.PerParkingHour,
         };
 
         // Parking is cheapest at the start, where it may be free.

@@ -18,7 +18,10 @@ internal sealed class CdrBilling(
     /// <summary>The problem of a further CDR for a session whose CDR was not credited.</summary>
     public const string SecondCdrProblem = "second-cdr";
 
-    /// <summary>The action that makes a second CDR a session of its own.</summary>
+    /// <summary>The problem of a CDR that was billed for a session with other values.</summary>
+    public const string GuessedProblem = "cdr-guessed";
+
+    /// <summary>The action that divides the objects of either problem into two sessions.</summary>
     public const string Separate = "separate";
 
     /// <summary>The problem of a CDR whose total is not the ledger's price.</summary>
@@ -54,7 +57,8 @@ internal sealed class CdrBilling(
             : await _reports.SendAsync(charge, given, BackendStage.Final, whyNobody, terms);
         CdrComparison? difference =
             isUnpriced || left != given.Total ? null : FindDifference(session, left);
-        if (group.Cdrs.Count() > 1 || terms.IsBinding || difference is not null)
+        bool hasProblems = group.Cdrs.Count() > 1 || group.DoubtfulSession is not null;
+        if (hasProblems || terms.IsBinding || difference is not null)
         {
             await context.Database.WriteAsync(db =>
             {
@@ -114,6 +118,7 @@ internal sealed class CdrBilling(
             OcpiProblems.Clear(db, cdr.Connection, DifferenceProblem, cdr.Name);
         }
 
+        ListGuess(db, cdr, given == group.Cdr ? group.DoubtfulSession : null);
         if (!group.IsSecond(given))
         {
             OcpiProblems.Clear(db, cdr.Connection, SecondCdrProblem, cdr.Name);
@@ -126,6 +131,25 @@ internal sealed class CdrBilling(
             $"Its session already has {billed.Name}, so it is not billed. To replace that CDR, "
             + "credit it in the backend or correct it with 'tomada session bill'. If this is "
             + $"another session, choose '{Separate}'.")
+        {
+            Actions = [Separate, OcpiProblems.Dismiss],
+            IsAboutMoney = true,
+        });
+    }
+
+    private void ListGuess(SqliteConnection db, ReceivedObject cdr, ChargeObject? session)
+    {
+        if (session is null)
+        {
+            OcpiProblems.Clear(db, cdr.Connection, GuessedProblem, cdr.Name);
+            return;
+        }
+
+        context.Problems.Raise(db, new OcpiProblem(
+            cdr.Connection, GuessedProblem, cdr.Name,
+            $"It names no session, and was billed for {session.Stored!.Name}, which has other "
+            + $"times and {session.EnergyWh} Wh. If the backend has two sessions, choose "
+            + $"'{Separate}' to bill that one too.")
         {
             Actions = [Separate, OcpiProblems.Dismiss],
             IsAboutMoney = true,

@@ -74,7 +74,8 @@ internal sealed class ChargeIntake(
         }
     }
 
-    /// <summary>Makes a second CDR a session of its own, which waits for review.</summary>
+    /// <summary>Makes a second CDR a session of its own, which waits for review. For the billed
+    /// CDR, it does so with a session object that may not belong to it.</summary>
     /// <returns>Why that is not possible, or null.</returns>
     public async Task<string?> SeparateAsync(ReceivedObject cdr, CancellationToken ct)
     {
@@ -84,13 +85,21 @@ internal sealed class ChargeIntake(
             return $"The backend no longer lists EVSE {given.Evse} of location {given.Location}.";
         }
 
-        string? why = await RunAloneAsync(evse.Location, () => MoveAsync(cdr, given, evse), ct);
-        if (why is null)
+        ChargeObject? moved = null;
+        await RunAloneAsync(evse.Location, MoveOneAsync, ct);
+        if (moved is null)
         {
-            await ApplyAsync(cdr, given, ct);
+            return $"{cdr.Name} is no longer in doubt. Dismiss the problem.";
         }
 
-        return why;
+        await ApplyAsync(moved.Stored!, moved.Fields, ct);
+        return null;
+
+        async Task<string?> MoveOneAsync()
+        {
+            moved = await MoveAsync(cdr, given, evse);
+            return null;
+        }
     }
 
     /// <summary>Returns whether a neighbor's stored links or hold differ from its match.</summary>
@@ -114,24 +123,31 @@ internal sealed class ChargeIntake(
     private BackendEvse? FindEvse(ReceivedObject stored, ChargeFields given) =>
         evses.Find(stored.Connection, stored.Party, given.Location, given.Evse);
 
-    private async Task<string?> MoveAsync(ReceivedObject cdr, ChargeFields given, BackendEvse evse)
+    private async Task<ChargeObject?> MoveAsync(
+        ReceivedObject cdr, ChargeFields given, BackendEvse evse)
     {
-        // The first CDR may have been credited since staff saw the problem.
-        if (cdr.Charge is null || _nearby.Read(cdr, given, evse.Id) is not { } near
-            || !ChargeGrouping.Group(near.Objects, near.Known).Exists(each =>
-                each.Has(near.Changed) && each.Stands(near.Changed) && each.Cdr != near.Changed))
+        if (cdr.Charge is null || _nearby.Read(cdr, given, evse.Id) is not { } near)
         {
-            return $"{cdr.Name} is no longer a second CDR. Dismiss the problem.";
+            return null;
         }
 
-        Charge own = charges.Create(near.Changed, evse).Update(given, evse);
+        // A CDR may have been credited since staff saw the problem.
+        ChargeGroup group =
+            ChargeGrouping.Group(near.Objects, near.Known).First(each => each.Has(near.Changed));
+        ChargeObject? moved = group.Cdr == near.Changed ? group.DoubtfulSession : near.Changed;
+        if (moved is null || !group.Stands(near.Changed))
+        {
+            return null;
+        }
+
+        Charge own = charges.Create(moved, evse).Update(moved.Fields, evse);
         await context.Database.WriteAsync(db =>
         {
             charges.Save(db, own);
-            ReceivedObjects.Link(db, cdr, own.Key, MatchRule.Separated);
-            ReceivedObjects.MarkWaiting(db, cdr);
+            ReceivedObjects.Link(db, moved.Stored!, own.Key, MatchRule.Separated);
+            ReceivedObjects.MarkWaiting(db, moved.Stored!);
         });
-        return null;
+        return moved;
     }
 
     private async Task<string?> ApplyCreditAsync(ReceivedObject credit, CancellationToken ct)

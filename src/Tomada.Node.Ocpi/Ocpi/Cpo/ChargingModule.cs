@@ -44,6 +44,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
         Stations = new BackendStations(context, evses, tickets, _charges, Commands, cpo.Store);
         context.Problems.Handle(ChargeIntake.WaitingProblem, WriteOffAsync);
         context.Problems.Handle(CdrBilling.SecondCdrProblem, SeparateAsync);
+        context.Problems.Handle(CdrBilling.GuessedProblem, SeparateAsync);
         context.Problems.Handle(CdrBilling.DifferenceProblem, DismissDifferencesAsync);
         cpo.Attach(Stations);
     }

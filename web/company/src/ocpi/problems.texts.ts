@@ -39,6 +39,11 @@ export const t = texts({
     'Only the first CDR was billed. To replace it, credit it in the backend.',
     'Só o primeiro CDR foi cobrado. Para substituí-lo, estorne-o no backend.',
   ],
+  'kind.cdr-guessed': ['CDRs that may be of another session', 'CDRs que podem ser de outra sessão'],
+  'advice.cdr-guessed': [
+    'The CDR was billed for a session with other values. If your backend has two sessions, one is not billed.',
+    'O CDR foi cobrado por uma sessão com outros valores. Se o backend tem duas sessões, uma não foi cobrada.',
+  ],
   'kind.no-show-fee': ['No-show fees of drivers who charged', 'Taxas de ausência de quem recarregou'],
   'advice.no-show-fee': [
     'The session’s CDR came after the fee. Lower the fee to zero, or ask the eMSP to dispute it.',
@@ -174,8 +179,8 @@ export const t = texts({
   ],
   'action.separate': ['Review as its own session', 'Revisar como outra sessão'],
   'meaning.separate': [
-    'This CDR becomes a session of its own. It waits under Sessions until you bill it.',
-    'Este CDR passa a ser outra sessão. Ela aguarda em Sessões até que você a fature.',
+    'They become two sessions. The new one waits under Sessions until you bill it.',
+    'Passam a ser duas sessões. A nova aguarda em Sessões até que você a fature.',
   ],
   'action.withdraw': ['Withdraw charge points', 'Retirar pontos de recarga'],
   'meaning.withdraw': [

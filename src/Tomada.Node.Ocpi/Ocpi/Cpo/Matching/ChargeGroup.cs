@@ -44,6 +44,14 @@ internal sealed class ChargeGroup(ChargeObject first)
     public bool IsCorrection => Cdr is { } billed
         && Cdrs.Any(each => !Stands(each) && !MatchRules.IsRepetition(each, billed));
 
+    /// <summary>The session object, if the billed CDR may be that of another session.</summary>
+    public ChargeObject? DoubtfulSession =>
+        Session is { IsLegacy: false } session && Cdr is { } cdr
+        && MatchRules.IsDoubtful(session, cdr)
+        && !Cdrs.Any(each => MatchRules.OfSessionAndCdr(session, each) <= MatchRule.Start)
+            ? session
+            : null;
+
     public MatchRule RuleOf(ChargeObject member) => _rules[member];
 
     public bool Has(ChargeObject? given) => given is not null && _rules.ContainsKey(given);

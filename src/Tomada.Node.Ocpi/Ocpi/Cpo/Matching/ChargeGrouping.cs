@@ -85,6 +85,7 @@ internal static class ChargeGrouping
             from session in twins.Sessions
             let rule = MatchRules.OfSessionAndCdr(session, cdr) ?? MatchLegacy(session, cdr)
             where rule is not null && !known.Any(each => each.RejectsGuess(session, cdr))
+            where rule <= MatchRule.Start || !twins.Sessions.Any(each => each.IsSeparated)
             orderby rule, cdr.IsSeparated, session.Evse != cdr.Evse,
                 session.EnergyWh != cdr.EnergyWh, DistanceOf(session, cdr)
             select (charge, cdr, twins, rule.GetValueOrDefault());

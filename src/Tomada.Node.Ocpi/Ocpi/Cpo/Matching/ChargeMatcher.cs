@@ -73,6 +73,12 @@ internal static class ChargeMatcher
             return Claim.FixedCdr;
         }
 
+        // Its former identity stays with the CDR that it has billed.
+        if (member is { IsSeparated: true, Fields.IsCdr: false } && !known.IsLinkedTo(member))
+        {
+            return null;
+        }
+
         if (known.WasMadeFor(member))
         {
             return known.IsLinkedTo(member) ? Claim.LinkedOrigin : Claim.Origin;

@@ -32,6 +32,6 @@ internal enum MatchRule
     /// <summary>An earlier release put them together.</summary>
     Legacy = 9,
 
-    /// <summary>Staff made this CDR a session of its own.</summary>
+    /// <summary>Staff made this object a session of its own.</summary>
     Separated = 10,
 }

@@ -100,6 +100,24 @@ internal static class MatchRules
     }
 
     /// <summary>
+    /// Returns whether only their times join a session and a CDR, although their values differ. By
+    /// a wrong clock, the card's next CDR looks like this if the session's own one is lost.
+    /// </summary>
+    public static bool IsDoubtful(ChargeObject session, ChargeObject cdr)
+    {
+        if (OfSessionAndCdr(session, cdr) is not (MatchRule.Overlap or MatchRule.LaterStart))
+        {
+            return false;
+        }
+
+        bool startsAlike = IsNear(session.Start - cdr.Start);
+        bool agrees = session.HasEnd
+            ? HasSameEnergy(session, cdr) || (startsAlike && IsNear(session.End - cdr.End))
+            : startsAlike && session.EnergyWh <= cdr.EnergyWh;
+        return !agrees && session is { EnergyWh: > 0, IsInvalid: false };
+    }
+
+    /// <summary>
     /// Returns whether two objects with one session ID are one session. Some backends count their
     /// IDs for each charging station, or use them again.
     /// </summary>
