@@ -59,7 +59,7 @@ internal sealed class ShippingNode : IAsyncDisposable
     {
         List<string> lines =
         [
-            // A restore writes first-transaction, last_restore and lost_times itself.
+            // A restore writes first-transaction, last_restore and data_gaps itself.
             .. from each in ShippedFiles.List(data)
                where each.File.Name != "first-transaction"
                select $"{each.Path} {Text(SHA256.HashData(File.ReadAllBytes(each.File.FullName)))}",
@@ -69,7 +69,7 @@ internal sealed class ShippingNode : IAsyncDisposable
             using SqliteConnection db = Connect(data, name);
             foreach (ShippedTable table in ShippedTables.Of(db, name))
             {
-                lines.AddRange(table.Name is "last_restore" or "lost_times" ? [] : db.Select(
+                lines.AddRange(table.Name is "last_restore" or "data_gaps" ? [] : db.Select(
                     $"SELECT * FROM {table.Name}",
                     row => $"{table.Name} " + string.Join(
                         ' ', Enumerable.Range(0, row.FieldCount).Select(at => Text(row[at])))));

@@ -7,8 +7,8 @@ namespace Tomada.Api.Control;
 /// <param name="Month">The month, such as 2026-12.</param>
 /// <param name="TimeZone">The time zone of its days.</param>
 /// <param name="Ended">Whether it has ended.</param>
-/// <param name="Complete">False if the node lacks a part of the history, or has not booked all of
-/// it yet.</param>
+/// <param name="Complete">False if the node lacks a part of the history, has not booked all of it
+/// yet, or has lost data of this month.</param>
 /// <param name="Drivers">Sales to the company's own drivers and guests, at any CPO.</param>
 /// <param name="Partners">Sales to roaming partners.</param>
 /// <param name="Members">Sales to other members.</param>

@@ -87,8 +87,8 @@ public sealed record RetailAnswer(
 
 /// <summary>A page of the company's sessions. Rows are not ordered across pages.</summary>
 /// <param name="Items">The sessions. A page can be empty even if more pages follow.</param>
-/// <param name="Complete">False if this node's history does not reach back to the first block.
-/// </param>
+/// <param name="Complete">False if this node's history does not reach back to the first block, or
+/// if it has lost data of this time.</param>
 /// <param name="Next">The value of `page` for the next page; null on the last page.</param>
 public sealed record SessionHistoryAnswer(SessionRowAnswer[] Items, bool Complete, string? Next);
 
@@ -101,7 +101,8 @@ public sealed record SessionHistoryAnswer(SessionRowAnswer[] Items, bool Complet
 /// <param name="Margin">The margin of retail plans, without tax and rebates.</param>
 /// <param name="Receivable">What other members and roaming partners owe this company.</param>
 /// <param name="Payable">What this company owes others.</param>
-/// <param name="Complete">False if this node lacks a part of the history.</param>
+/// <param name="Complete">False if this node lacks a part of the history, or has lost data of this
+/// time.</param>
 public sealed record SessionTotalsAnswer(
     long Sessions, long EnergyWh, long Estimates, long PlansMissing, Money[] Billed, Money[] Margin,
     Money[] Receivable, Money[] Payable, bool Complete);

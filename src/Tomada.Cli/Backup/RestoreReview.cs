@@ -10,10 +10,9 @@ internal static class RestoreReview
 {
     private const string StatusHelp =
         """
-        Show what the latest restore has suspended or lost.
+        Show what came back after a restore, what is held, and what to compare.
 
-        Lists the devices, cards and staff that wait for your confirmation. It also lists your trips
-        and sessions that are on the ledger but not in the restored data. The node must be running.
+        Each item comes with its next step. The node must be running.
 
         Example: tomada restore status --data aratu
         """;
@@ -24,6 +23,8 @@ internal static class RestoreReview
 
         First repeat every revocation and card block that you made after the backup. For staff
         accounts and API tokens, use 'tomada staff confirm'. The node must be running.
+
+        Add --compared once you have looked for the sales of the lost time.
 
         Examples:
           tomada restore confirm --data aratu --stations
@@ -64,18 +65,23 @@ internal static class RestoreReview
         Option<bool> cars = new("--cars") { Description = "All cars." };
         Option<bool> cards = new("--cards") { Description = "All of your cards." };
         Option<bool> all = new("--all") { Description = "All charging stations, cars and cards." };
+        Option<bool> compared =
+            new("--compared") { Description = "End the reminder to compare the lost time." };
         Command command =
-            new("confirm", ConfirmHelp) { data, devices, stations, cars, cards, all };
+            new("confirm", ConfirmHelp) { data, devices, stations, cars, cards, all, compared };
         command.SetAction(async (parsed, stop) =>
         {
             bool isAll = parsed.GetValue(all);
             ConfirmRestoreRequest request = new(
                 parsed.GetValue(devices) ?? [], isAll || parsed.GetValue(stations),
-                isAll || parsed.GetValue(cars), isAll || parsed.GetValue(cards));
-            if (request is { Devices: [], Stations: false, Cars: false, Cards: false })
+                isAll || parsed.GetValue(cars), isAll || parsed.GetValue(cards),
+                parsed.GetValue(compared));
+            if (request is
+                { Devices: [], Stations: false, Cars: false, Cards: false, Compared: false })
             {
                 throw new UserException(
-                    ExitCodes.Usage, "Name devices, or give --stations, --cars, --cards or --all.");
+                    ExitCodes.Usage,
+                    "Name devices, or give --stations, --cars, --cards, --all or --compared.");
             }
 
             using ControlClient control =
@@ -98,31 +104,80 @@ internal static class RestoreReview
 
     private static void Write(RestoreAnswer status)
     {
-        if (status is not { RestoredAt: { } at, DataAt: { } dataAt })
+        if (status is { RestoredAt: null, Gaps: null or [] })
         {
             Console.WriteLine("This node was never restored from a backup.");
             return;
         }
 
-        Console.WriteLine(dataAt == at
-            ? $"Started at {RestoreOutput.Time(at)} with local data of an unknown age."
-            : $"Restored at {RestoreOutput.Time(at)}, with the local data of "
-                + $"{RestoreOutput.Time(dataAt)}.");
+        if (status is { RestoredAt: { } at, DataAt: { } dataAt })
+        {
+            Console.WriteLine(dataAt == at
+                ? $"Started at {RestoreOutput.Time(at)} with local data of an unknown age."
+                : $"Restored at {RestoreOutput.Time(at)}, with the local data of "
+                    + $"{RestoreOutput.Time(dataAt)}.");
+        }
+
         if (status.LostFiles is { Length: > 0 } files)
         {
             List("Missing, damaged or replaced:", files);
         }
 
-        List(Suspended(status, "Suspended until you run 'tomada restore confirm'"), status.Devices);
-        WriteStaff(status);
-        List($"Trips whose car is no longer known: {status.LostTrips.Length}.", status.LostTrips);
-        List($"Billed sessions whose driver is no longer known: {status.LostSessions.Length}.",
-            status.LostSessions);
+        Console.WriteLine("\nCame back from the ledger");
+        Row($"Sales to members whose session was lost: {status.RecoveredSales}.",
+            status.RecoveredSales > 0, [], "See them with 'tomada session list'.");
+        Row($"Trips whose car is no longer known: {status.LostTrips.Length}.",
+            status.LostTrips is not [], status.LostTrips,
+            "They stay reserved, and their drivers cannot change them.");
+        Row($"Billed sessions whose driver is no longer known: {status.LostSessions.Length}.",
+            status.LostSessions is not [], status.LostSessions,
+            "Check their CDRs with 'tomada company cdrs', and bill the drivers by hand.");
         if (!status.IsCaughtUp)
         {
             Console.WriteLine("The node is still catching up, so these lists may grow.");
         }
+
+        Console.WriteLine("\nHeld");
+        List(Suspended(status, "Suspended until you run 'tomada restore confirm'"), status.Devices);
+        WriteStaff(status);
+        Row($"Sessions that may be lost or already invoiced: {status.HeldSessions}.",
+            status.HeldSessions > 0, [], "Review them with 'tomada session list --review'.");
+        Row("Payments and invoices of earlier periods, which you may have sent already.", true, [],
+            "Check that, and use 'tomada company bank release' and 'invoices --not-issued'.");
+        WriteComparison(status);
     }
+
+    private static void WriteComparison(RestoreAnswer status)
+    {
+        DataGapAnswer[] open = Array.FindAll(status.Gaps ?? [], each => !each.IsCompared);
+        if (open is [])
+        {
+            return;
+        }
+
+        Console.WriteLine("\nTo compare");
+        Row("Local changes are lost, and totals for this time are incomplete:", true,
+            Array.ConvertAll(open, Describe),
+            "Look in your stations' and backends' records for sessions that the list lacks.");
+        string[] partners = status.Partners ?? [];
+        if (partners is not [])
+        {
+            Row("Roaming partners:", true, partners,
+                "Ask them for their CDRs of that time, and invoice the missing ones by hand.");
+        }
+
+        Console.WriteLine("Then run 'tomada restore confirm --compared'.");
+
+        static string Describe(DataGapAnswer gap) => gap switch
+        {
+            { From: null } => $"before {RestoreOutput.Time(gap.Until)}",
+            { IsBrief: true } => $"about a second after {RestoreOutput.Time(gap.From.Value)}",
+            _ => $"{RestoreOutput.Time(gap.From.Value)} to {RestoreOutput.Time(gap.Until)}",
+        };
+    }
+
+    private static void Row(string heading, bool needsAction, string[] items, string action) =>
+        List(heading, needsAction ? [.. items, action] : items);
 
     private static void WriteStaff(RestoreAnswer status)
     {

@@ -75,8 +75,8 @@ internal static class JournalCommand
         if (!sums.Complete)
         {
             await Console.Error.WriteLineAsync(
-                "warning: this node lacks or is still reading a part of the history, so old "
-                + "charges may be missing");
+                "warning: charges may be missing, because this node lacks or is still reading a "
+                + "part of the history, or has lost data (see 'tomada restore status')");
         }
 
         return ExitCodes.Passed;

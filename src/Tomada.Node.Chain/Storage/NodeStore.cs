@@ -26,6 +26,7 @@ public sealed class NodeStore : IDisposable
         Chain = new ChainStore(file);
         VoteLog = new VoteLog(dataDirectory, file, Chain);
         Holds = new RestoreHolds(file);
+        Gaps = new DataGaps(file);
         Snapshots = SnapshotStore.Open(dataDirectory);
         States = StateHistory.Open(dataDirectory);
         Log = LogStore.Open(dataDirectory);
@@ -43,6 +44,8 @@ public sealed class NodeStore : IDisposable
     public RestoreHolds Holds { get; }
 
     public LostTimes LostTimes => new(Database);
+
+    public DataGaps Gaps { get; }
 
     /// <summary>Snapshots of the state, beside the chain.</summary>
     public SnapshotStore Snapshots { get; }

@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Sqlite;
@@ -39,7 +38,6 @@ public sealed record RestoreRecord(DateTimeOffset At, DateTimeOffset DataAt, boo
 /// </summary>
 public sealed class RestoreHolds
 {
-    private const string EmptyKey = "empty-at";
     private const string HoldTable = "restore_holds";
     private const string RestoreTable = "last_restore";
 
@@ -65,20 +63,20 @@ public sealed class RestoreHolds
         ALTER TABLE restore_holds ADD COLUMN sha256 BLOB;
         ALTER TABLE last_restore ADD COLUMN sha256 BLOB;
         """,
-        LostTimes.Migration,
+
+        // Release 1.3 kept the times here whose no-show fees it had yet to check.
+        """
+        CREATE TABLE lost_times (
+            id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL, data_ms INTEGER, tip_ms INTEGER,
+            is_ocpi_only INTEGER NOT NULL, until_ms INTEGER, sha256 BLOB) STRICT;
+        INSERT INTO lost_times SELECT 1, at_ms, data_ms, NULL, 0, at_ms, NULL FROM last_restore
+            WHERE data_ms < at_ms;
+        """,
+        DataGaps.Migration,
     ]);
 
     /// <summary>Null if the directory was never restored.</summary>
     public RestoreRecord? Restore { get; private set; }
-
-    /// <summary>The wall time of the last start without a ledger, in Unix milliseconds.</summary>
-    public long? EmptyAtMs { get; private set; }
-
-    /// <summary>
-    /// The wall time before which the company may have ordered payments or issued invoices that
-    /// this directory lacks, in Unix milliseconds. Null if there is no such time.
-    /// </summary>
-    public long? LostBeforeMs => new[] { Restore?.At.ToUnixTimeMilliseconds(), EmptyAtMs }.Max();
 
     /// <summary>The suspended charging stations and cars.</summary>
     public IReadOnlyList<Hold> Devices =>
@@ -114,9 +112,6 @@ public sealed class RestoreHolds
     internal void Reload()
     {
         _file.Read(Read).ForEach(each => _held[each] = true);
-        EmptyAtMs = MetaRows.Read(_file, EmptyKey) is { } bytes
-            ? BinaryPrimitives.ReadInt64BigEndian(bytes)
-            : null;
         Restore = _file.Read(connection => connection.Select(
             "SELECT at_ms, data_ms, is_complete, sha256 FROM last_restore",
             row =>
@@ -130,23 +125,12 @@ public sealed class RestoreHolds
             })).SingleOrDefault();
     }
 
-    /// <summary>
-    /// Records a start without a ledger. A new member owes nothing for earlier periods, so this
-    /// affects only a member that starts again from its keys.
+    /// <summary>Records a restore and its gap, and adds to the suspensions that the backup had.
     /// </summary>
-    internal void NoteEmpty(DateTimeOffset now)
-    {
-        byte[] bytes = new byte[sizeof(long)];
-        BinaryPrimitives.WriteInt64BigEndian(bytes, now.ToUnixTimeMilliseconds());
-        _file.Write(db => MetaRows.Write(db, new MetaRecord(EmptyKey, bytes))
-            + LostTimes.Save(db, new LostTime(now.ToUnixTimeMilliseconds())));
-        Reload();
-    }
-
-    /// <summary>Records a restore, and adds to the suspensions that the backup had.</summary>
     /// <returns>All suspensions.</returns>
     internal static List<Hold> Begin(
-        SqliteConnection connection, RestoreRecord restore, IEnumerable<Hold> holds)
+        SqliteConnection connection, RestoreRecord restore, IEnumerable<Hold> holds,
+        DateTimeOffset? journalAt = null)
     {
         long at = restore.At.ToUnixTimeMilliseconds();
         long dataAt = restore.DataAt.ToUnixTimeMilliseconds();
@@ -154,6 +138,8 @@ public sealed class RestoreHolds
             "INSERT OR REPLACE INTO last_restore VALUES (1, ?1, ?2, ?3, ?4)",
             at, dataAt, restore.IsComplete,
             RowHash.Of(RestoreTable, KeyOf(at, dataAt, restore.IsComplete), []));
+        long? fromMs = dataAt < at ? dataAt : journalAt?.ToUnixTimeMilliseconds();
+        DataGaps.Save(connection, new(fromMs, at, IsBrief: restore.IsComplete));
         foreach (Hold each in holds)
         {
             connection.Execute(

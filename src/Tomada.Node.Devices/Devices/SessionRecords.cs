@@ -2,6 +2,7 @@ using Tomada.DeviceApi;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
+using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -11,14 +12,14 @@ namespace Tomada.Node.Devices;
 /// </summary>
 internal sealed class SessionRecords(
     CompanyId self, DeviceStore devices, Func<string, string?> nameOf,
-    Func<string, IReadOnlyList<TripId>> tripsOf, EmspService emsp, CpoStore cpo,
-    long? lostBeforeMs)
+    Func<string, IReadOnlyList<TripId>> tripsOf, EmspService emsp, CpoStore cpo, DataGaps gaps)
 {
     public SessionSources In(HistoryView history) => new(history, self)
     {
         Emsp = emsp,
         Cpo = cpo,
-        LostBeforeMs = lostBeforeMs,
+        LostBeforeMs = gaps.LostBeforeMs,
+        Gaps = gaps.All,
         TripsOf = tripsOf,
         NameOf = nameOf,
         CarOf = CarOf,

@@ -158,7 +158,7 @@ internal sealed class BankService(
     {
         HistoryView history = await histories.ReadAsync(view => view, stop);
         LedgerState state = history.State;
-        long? restoredMs = store.Holds.LostBeforeMs;
+        long? restoredMs = store.Gaps.LostBeforeMs;
         int open = state.Periods.Keys.Last();
         List<OwnAdjustment> all = adjustments.List();
         PayeeHolds holds = new(client.Self, state, client.Now(), all, history.Period);

@@ -64,6 +64,9 @@ public static class HealthCodes
     public const string SettlementRulesMissing = "settlement-rules-missing";
     public const string AuditBecomingPublic = "audit-becoming-public";
 
+    /// <summary>Any other task for staff. Its <see cref="Duty.Action"/> names it.</summary>
+    public const string TaskOpen = "task-open";
+
     /// <summary>Every check, the critical ones first. Each has an entry in the runbook.</summary>
     public static ImmutableArray<HealthCheck> All { get; } =
     [
@@ -125,6 +128,7 @@ public static class HealthCodes
         new(PlanExcludes, HealthSeverity.Notice),
         new(SettlementRulesMissing, HealthSeverity.Notice),
         new(AuditBecomingPublic, HealthSeverity.Notice),
+        new(TaskOpen, HealthSeverity.Notice),
     ];
 }
 

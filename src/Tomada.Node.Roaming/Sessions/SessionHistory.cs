@@ -49,10 +49,12 @@ internal sealed class SessionHistory(
             : []);
         bool isId = _charges.Count > 0;
         SessionQuery filter = isId ? query with { Text = null } : query;
+        bool hasVisitors = !query.IsFees && query.Driver is null;
         SessionCursor next = isId ? default : new(
             at.Trips == 0 ? 0 : AddTrips(at.Trips, horizonMs),
             at.Drivers == 0 || query.IsFees ? 0 : AddDrivers(at.Drivers),
-            at.Evses == 0 || query.IsFees || query.Driver is not null ? 0 : AddVisitors(at.Evses));
+            at.Evses == 0 || !hasVisitors ? 0 : AddVisitors(at.Evses),
+            at.Recovered == 0 || !hasVisitors ? 0 : AddRecovered(at.Recovered));
         SessionDescriber describer = new(Sources);
         return new SessionHistoryAnswer(
             [
@@ -62,7 +64,7 @@ internal sealed class SessionHistory(
                    orderby row.StartedAt descending
                    select describer.Price(row, charge),
             ],
-            sources.IsComplete,
+            sources.IsComplete && !sources.MayLackSales(query.From, query.Until),
             next.IsEnd ? null : next.ToString());
     }
 
@@ -144,6 +146,17 @@ internal sealed class SessionHistory(
                 && !IsInEmspRecords(each))
             .Select(Finder.Of));
         return found.Count == Limit ? found[^1].Sequence : 0;
+    }
+
+    private long AddRecovered(long before)
+    {
+        List<(long Number, LegId Leg)> found = sources.Emsp?.Bills.Read(
+            rows => rows.Journal.ListRecovered(before, EarliestStart()?.UnixMs ?? 0, Limit)) ?? [];
+
+        // A station or backend may have reported the session again.
+        _charges.AddRange(found.SelectMany(each => Finder.Find(each.Leg).TakeLast(1))
+            .Where(Finder.IsOnlyOnLedger));
+        return found.Count == Limit ? found[^1].Number : 0;
     }
 
     /// <summary>A CPO records the time of plugging in, and the billed start can be later.

@@ -73,20 +73,22 @@ internal sealed record SessionQuery(
 /// <param name="Trips">A log index.</param>
 /// <param name="Drivers">The number of an own driver's ad hoc session.</param>
 /// <param name="Evses">The number of an ad hoc session at an own EVSE.</param>
-internal readonly record struct SessionCursor(long Trips, long Drivers, long Evses)
+/// <param name="Recovered">The number of a sale that only the ledger still has.</param>
+internal readonly record struct SessionCursor(long Trips, long Drivers, long Evses, long Recovered)
 {
-    public static SessionCursor First { get; } = new(long.MaxValue, long.MaxValue, long.MaxValue);
+    public static SessionCursor First { get; } =
+        new(long.MaxValue, long.MaxValue, long.MaxValue, long.MaxValue);
 
     public bool IsEnd => this == default;
 
     /// <exception cref="FormatException">The text is not a cursor.</exception>
     public static SessionCursor Parse(string text) =>
-        text.Split('.').Select(ParseNumber).ToArray() is [var trips, var drivers, var evses]
-            ? new SessionCursor(trips, drivers, evses)
-            : throw new FormatException("A cursor has three numbers.");
+        text.Split('.').Select(ParseNumber).ToArray() is { Length: 3 or 4 } parts
+            ? new SessionCursor(parts[0], parts[1], parts[2], parts.ElementAtOrDefault(3))
+            : throw new FormatException("A cursor has three or four numbers.");
 
-    public override string ToString() =>
-        string.Create(CultureInfo.InvariantCulture, $"{Trips}.{Drivers}.{Evses}");
+    public override string ToString() => string.Join(
+        '.', Recovered == 0 ? [Trips, Drivers, Evses] : (long[])[Trips, Drivers, Evses, Recovered]);
 
     private static long ParseNumber(string text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long number)

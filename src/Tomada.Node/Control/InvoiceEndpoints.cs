@@ -224,8 +224,8 @@ internal sealed class InvoiceEndpoints(
 
             // The network's first month begins before a founder's data directory is created.
             MayLackInvoices = ended =>
-                state.MayPrecede(ended.Until!.Value, store.Holds.LostBeforeMs)
-                && state.MayPrecede(state.Genesis.Draft.Time, store.Holds.LostBeforeMs),
+                state.MayPrecede(ended.Until!.Value, store.Gaps.LostBeforeMs)
+                && state.MayPrecede(state.Genesis.Draft.Time, store.Gaps.LostBeforeMs),
             IsNotIssued = isConfirmed,
             Rules = state.Rules,
             OutsidePayWithin = OutsideLimits.PayWithin,

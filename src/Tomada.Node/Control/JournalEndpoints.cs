@@ -34,6 +34,10 @@ internal sealed class JournalEndpoints(
             context => self().SendFileAsync(context));
     }
 
+    private static bool IsComplete(SessionSources sources, BillMonth month) => sources.IsComplete
+        && !sources.MayLackSales(
+            month.Plus(-1).EndIn(sources.History.State), month.EndIn(sources.History.State));
+
     private BillMonth MonthOf(HttpContext context) =>
         DriverBillEndpoints.Month.Parse(context, BillMonth.Parse, "a month such as 2026-12")
         ?? _months.Current.Plus(-1);
@@ -41,7 +45,8 @@ internal sealed class JournalEndpoints(
     private async Task<JournalAnswer> SumAsync(HttpContext context)
     {
         SessionSources sources = await histories.ReadAsync(records.In, context.RequestAborted);
-        return await _months.SumAsync(MonthOf(context), sources.IsComplete, context.RequestAborted);
+        BillMonth month = MonthOf(context);
+        return await _months.SumAsync(month, IsComplete(sources, month), context.RequestAborted);
     }
 
     private async Task SendFileAsync(HttpContext context)
@@ -49,7 +54,7 @@ internal sealed class JournalEndpoints(
         (BillMonth month, CancellationToken ct) = (MonthOf(context), context.RequestAborted);
         SessionSources sources = await histories.ReadAsync(records.In, ct);
         string draft = await _months.CloseAsync(month, sources.IsComplete, ct) ? "" : "-draft";
-        string gaps = sources.IsComplete ? "" : "-incomplete";
+        string gaps = IsComplete(sources, month) ? "" : "-incomplete";
         JournalCsv csv = new(
             records.In(histories.Current), new(new InvoiceArchive(store.DataDirectory)),
             agreements.Credits);

@@ -23,14 +23,13 @@ internal sealed class LostMonth(
 
     public void AddWorkers(Supervisor tasks)
     {
-        if (store.Holds.Restore is { IsComplete: false } restore)
+        if (store.Gaps.LastLong is { UntilMs: var atMs })
         {
-            long atMs = restore.At.ToUnixTimeMilliseconds();
             tasks.Add(new Worker("restored month", ct => CloseAsync(atMs, ct)) { Retry = s_retry });
         }
 
         LedgerState state = ledger.State();
-        if (store.Holds.EmptyAtMs is { } ms && state.MayPrecede(state.Genesis.Draft.Time, ms))
+        if (store.Gaps.EmptyAtMs is { } ms && state.MayPrecede(state.Genesis.Draft.Time, ms))
         {
             tasks.Add(new Worker("lost month", ct => CloseIfSoldAsync(ms, ct)) { Retry = s_retry });
         }
@@ -49,6 +48,7 @@ internal sealed class LostMonth(
 
         if (ledger.State().MayPrecede(first, emptyAtMs))
         {
+            store.Gaps.Add(new(FromMs: 0, emptyAtMs, IsBrief: false));
             return await CloseAsync(emptyAtMs, ct);
         }
 

@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
@@ -7,6 +8,7 @@ using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
 using Tomada.Node.Peers;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
@@ -22,6 +24,7 @@ internal sealed class RestoreEndpoints(
     Started<EventShipper> shipping,
     Started<ReplicationLoop> replication,
     Started<EmspService> drivers,
+    Started<CpoService> cpo,
     Started<CompanyDevices> devices)
 {
     // A request that was running during the backup reaches the ledger a little later.
@@ -72,7 +75,12 @@ internal sealed class RestoreEndpoints(
 
         int count = chosen.Distinct().Count(each => each.Kind != HoldKind.Cards);
         string cards = request.Cards ? " and the cards" : "";
-        StaffGuard.SetLogSubject(context, $"{count} of {held.Count} devices{cards}");
+        string compared = request.Compared ? ", and the comparison of sales" : "";
+        StaffGuard.SetLogSubject(context, $"{count} of {held.Count} devices{cards}{compared}");
+        if (request.Compared)
+        {
+            store.Gaps.NoteCompared();
+        }
 
         // The report of a lost file ends with the last suspension.
         Hold[] left = [.. holds.All.Except(chosen)];
@@ -84,14 +92,14 @@ internal sealed class RestoreEndpoints(
     {
         if (store.Holds is not { Restore: { } restore } holds)
         {
-            return new RestoreAnswer(null, null, true, [], false, [], true, [], [], []);
+            return AddGaps(new(null, null, true, [], false, [], true, [], [], []));
         }
 
-        RestoreAnswer answer = new(
+        RestoreAnswer answer = AddGaps(new(
             restore.At, restore.DataAt, restore.IsComplete,
             [.. holds.Devices.Select(NameOf)],
             holds.IsHeld(HoldKind.Cards), await StaffRestore.UnconfirmedAsync(staff.Database),
-            IsCaughtUp: false, [], [], [.. holds.Files]);
+            IsCaughtUp: false, [], [], [.. holds.Files]));
         if (devices.Current?.Registry is not { } registry)
         {
             return answer;
@@ -138,6 +146,30 @@ internal sealed class RestoreEndpoints(
         // A session under a standing voucher has no driver until the CPO names its card.
         bool IsLost(DriverSession session) => session.CreatedAt > from
             && (!session.IsOnlyStanding || session.Describe()!.StartedAt < until);
+    }
+
+    private RestoreAnswer AddGaps(RestoreAnswer answer)
+    {
+        DataGapAnswer[] gaps =
+        [
+            .. store.Gaps.All.Select(each => new DataGapAnswer(
+                each.FromMs > 0 ? DateTimeOffset.FromUnixTimeMilliseconds(each.FromMs.Value) : null,
+                DateTimeOffset.FromUnixTimeMilliseconds(each.UntilMs), each.IsBrief,
+                each.IsCompared)),
+        ];
+        if (gaps is [] || drivers.Current is not { } emsp || cpo.Current is not { } sessions)
+        {
+            return answer with { Gaps = gaps, Partners = [] };
+        }
+
+        return answer with
+        {
+            Gaps = gaps,
+            RecoveredSales = emsp.Bills.Read(rows => rows.Journal.CountRecovered()),
+            HeldSessions = sessions.Store.ListUnfinished(0, long.MaxValue).Count(each =>
+                each.HasCause(HoldCode.LostInRestore) || each.HasCause(HoldCode.MayBeInvoiced)),
+            Partners = [.. emsp.Outside.List().Select(each => $"{each.Id}").Distinct()],
+        };
     }
 
     private static string NameOf(Hold device) =>

@@ -230,7 +230,9 @@ internal sealed class BusinessServices : IAsyncDisposable
             FindEarlier = Emsp.Tariffs.FindEarlier,
             FindRemoved = Emsp.Tariffs.FindRemoved,
             ListSince = Emsp.Tariffs.ListSince,
-            MayBeInvoiced = RestoredAt is { } at ? x => Emsp.Outside.MayBeInvoiced(x, at) : null,
+            MayBeInvoiced = Store.Gaps.LastLong is { } gap
+                ? session => Emsp.Outside.MayBeInvoiced(session, gap.UntilMs)
+                : null,
             FindBalance = leg => Credits.FindBalance(ReadHistory(), leg),
             FindOwed = session => OwnPayers.FindOwed(Emsp, session),
             Unlock = new GatewayUnlock(Store.DataDirectory).UnlockAsync,
@@ -257,11 +259,11 @@ internal sealed class BusinessServices : IAsyncDisposable
         // A simulated company that serves no devices has no cars.
         Records = new SessionRecords(
             Ledger.Self, new DeviceStore(Store), car => Devices?.Registry.Names.Of(car),
-            car => Devices?.Timeline.TripsOf(car) ?? [], Emsp, Cpo.Store, Store.Holds.LostBeforeMs);
+            car => Devices?.Timeline.TripsOf(car) ?? [], Emsp, Cpo.Store, Store.Gaps);
         Keeper = new Bookkeeper(
             Ledger, Emsp.Bills, () => Records.In(ReadHistory()), () => Agreements.Books);
         Keeper.AddWorkers(Tasks);
-        Bills = new DriverBills(Ledger, Keeper, Store.Holds.LostBeforeMs);
+        Bills = new DriverBills(Ledger, Keeper, Store.Gaps.LostBeforeMs);
         new LostMonth(Ledger, Store, Emsp, Bills).AddWorkers(Tasks);
     }
 }

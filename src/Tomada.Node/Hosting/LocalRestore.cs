@@ -173,13 +173,14 @@ public static class LocalRestore
         }
 
         using Database file = NodeStore.OpenFile(staging, NodeHost.Extensions);
-        new LostTimes(file).Add(record);
         return Record(staging, file, record, []);
     }
 
-    /// <summary>Records a restore in an open <c>node.db</c>, with further holds.</summary>
+    /// <summary>Records a restore in an open <c>node.db</c>, with further holds. If only some files
+    /// are lost, <c>journalAt</c> is the age of a replaced journal.</summary>
     internal static List<Hold> Record(
-        string directory, Database file, RestoreRecord record, IReadOnlyList<Hold> further)
+        string directory, Database file, RestoreRecord record, IReadOnlyList<Hold> further,
+        DateTimeOffset? journalAt = null)
     {
         List<Hold> holds = record.IsComplete || !HasCards(directory)
             ? [.. further]
@@ -191,7 +192,7 @@ public static class LocalRestore
                 record.At.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture));
             MetaRows.Write(db, new MetaRecord(MetaRecord.DeviceEpochKey, epoch));
             return RestoreHolds.Begin(
-                db, record, record.IsComplete ? holds : [.. holds, .. DevicesOf(db)]);
+                db, record, record.IsComplete ? holds : [.. holds, .. DevicesOf(db)], journalAt);
         });
     }
 

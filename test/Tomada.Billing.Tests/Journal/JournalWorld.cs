@@ -126,6 +126,15 @@ internal sealed class JournalWorld : IAsyncDisposable
         await PassAsync(TimeSpan.FromMinutes(1));
     }
 
+    /// <summary>Replaces the CPO's data.</summary>
+    public async Task RestoreAsync(DiskCopy copy, bool isComplete)
+    {
+        await PassAsync(TimeSpan.FromSeconds(1));
+        await Network.RestoreAsync(CpoId, copy, isComplete);
+        _indexed.Remove(CpoId);
+        await PassAsync(TimeSpan.FromMinutes(1));
+    }
+
     public SessionSources SourcesOf(CompanyId company)
     {
         Node.Hosting.BusinessServices services = Network.NodeOf(company).Services;

@@ -95,14 +95,13 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
     public DiskCopy BackUp(CompanyId company) => new(NodeOf(company).Folder, Time.Now);
 
     /// <summary>Restarts a node from a backup, with its cards and devices confirmed.</summary>
-    public async Task RestoreAsync(CompanyId company, DiskCopy backup)
+    public async Task RestoreAsync(CompanyId company, DiskCopy backup, bool isComplete = false)
     {
         await StopAsync(company);
         backup.WriteBack();
         using (NodeStore store = BusinessNode.OpenStore(NodeOf(company).Folder))
         {
-            Node.Storage.RestoreRecord restore = new(Time.Now, backup.At, IsComplete: false);
-            store.LostTimes.Add(restore);
+            Node.Storage.RestoreRecord restore = new(Time.Now, backup.At, isComplete);
             store.Write(db => RestoreHolds.Begin(db, restore, []));
         }
 

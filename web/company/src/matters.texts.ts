@@ -107,6 +107,10 @@ export const t = texts({
   ],
   'do.answerAgreement': ['{company} proposes an agreement', '{company} propôs um acordo'],
   'do.agreementEnds': ['Your agreement with {company} ends', 'Seu acordo com {company} vai terminar'],
+  'do.compareSales': [
+    'Your node was restored. See what came back and what to compare',
+    'Seu nó foi restaurado. Veja o que voltou e o que conferir',
+  ],
   'do.issueInvoices': ['Issue your invoices for {amount}', 'Emita suas faturas de {amount}'],
   'do.remindPartner': [
     'The roaming partner {company} is late with {amount}',

@@ -44,7 +44,7 @@ internal sealed class CpoService
         LegUse legs = new(ledger, _book, pricing, submitter);
         _billing = new(
             ledger, options.CheckSigned, options.KeepSigned, _book, pricing, legs, submitter,
-            new(CpoLimits.SubmissionsMax), database.Holds.LostBeforeMs, options.MayBeInvoiced);
+            new(CpoLimits.SubmissionsMax), database.Gaps.LostBeforeMs, options.MayBeInvoiced);
         RemoteOrders orders = new(
             ledger, _stations, wall, options.UnusedPerEmspMax, Store, _book, pricing, checks,
             new HolderFinder(ledger, calls));

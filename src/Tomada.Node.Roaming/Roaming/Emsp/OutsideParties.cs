@@ -87,8 +87,8 @@ internal sealed class OutsideParties(HandlerLedger ledger, EmspStore store)
 
     /// <summary>Returns whether a session without a line may have got one that a restore has lost.
     /// Staff may have billed a session without a payer to a partner's card.</summary>
-    public bool MayBeInvoiced(CpoSession session, DateTimeOffset restoredAt) =>
-        ledger.State().MayPrecede(session.Start, restoredAt.ToUnixTimeMilliseconds())
+    public bool MayBeInvoiced(CpoSession session, long lostBeforeMs) =>
+        ledger.State().MayPrecede(session.Start, lostBeforeMs)
         && store.Read(rows => session switch
         {
             { Request: { } asked } when asked.Authorization != session.Grant?.Id =>

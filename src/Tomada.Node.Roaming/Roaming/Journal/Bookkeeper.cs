@@ -294,9 +294,17 @@ internal sealed class Bookkeeper(
     private static Action<BillRows> Count(SessionSources records, CpoSession session)
     {
         List<JournalSum> counts = JournalTotals.Count(records, session);
+        LegId? billed =
+            session.State == CpoState.Billed ? JournalTotals.FindSoldLeg(records, session) : null;
         return rows =>
         {
-            rows.Journal.SetCounts($"{session.Id}", counts);
+            // Its CDR counts under the same key, in case a restore loses this record.
+            rows.Journal.SetCounts($"{session.Id}", billed is null ? counts : []);
+            if (billed is not null)
+            {
+                rows.Journal.SetCounts($"{billed}", counts);
+            }
+
             if (session.Voucher is { } voucher)
             {
                 rows.Wake(voucher.Leg);

@@ -12,6 +12,8 @@ namespace Tomada.Node.Roaming.Journal;
 /// </summary>
 internal sealed class ChargeFinder(SessionSources sources)
 {
+    private const long PluggedInMsMax = 24 * 60 * 60 * 1_000;
+
     private HistoryView History => sources.History;
 
     public static Dispute? DisputeOf(RetiredTrip trip, ChargeId id) =>
@@ -34,6 +36,25 @@ internal sealed class ChargeFinder(SessionSources sources)
         session is { State: CpoState.Billed, Cdr: { } id } && Find(id) is { Original: not null } cdr
             ? cdr.Remaining
             : null;
+
+    public bool IsRevoked(CompanyCharge cdr) =>
+        History.Report(ChargeId.Parse(cdr.Id).Session!.Value)?.Reported.RevokedAt is not null;
+
+    /// <summary>Returns whether only the ledger still has an ad hoc sale to a member.</summary>
+    public bool IsOnlyOnLedger(CompanyCharge sale)
+    {
+        if (sources.Cpo is not { } cpo || IsRevoked(sale))
+        {
+            return false;
+        }
+
+        // A record begins when the car is plugged in, which can be long before the billed start.
+        TimeWindow near = new(new(sale.StartedAt.UnixMs - PluggedInMsMax), new(sale.At.UnixMs + 1));
+        return !cpo.ListBefore(sale.Evse, near.Until).Exists(IsOfSale)
+            && !cpo.ListStarted(sale.Evse, near).Exists(IsOfSale);
+
+        bool IsOfSale(CpoSession session) => session.Voucher?.Leg == sale.Leg;
+    }
 
     /// <summary>Finds a CDR or a fee on the ledger.</summary>
     public CompanyCharge? Find(ChargeId id) =>

@@ -28,6 +28,9 @@ internal sealed class JournalRows(SqliteConnection db)
         CREATE TABLE journal_counts (
             key TEXT NOT NULL, kind INTEGER NOT NULL, at INTEGER NOT NULL, class TEXT NOT NULL,
             value INTEGER NOT NULL, PRIMARY KEY (key, kind)) STRICT, WITHOUT ROWID;
+        CREATE TABLE journal_recovered (
+            number INTEGER PRIMARY KEY, leg TEXT NOT NULL UNIQUE, started_ms INTEGER NOT NULL)
+            STRICT;
         CREATE TABLE journal_places (
             name TEXT PRIMARY KEY, value INTEGER NOT NULL) STRICT, WITHOUT ROWID;
         """;
@@ -118,6 +121,19 @@ internal sealed class JournalRows(SqliteConnection db)
             key, (int)each.Kind, each.At, ClassOf(each), each.Value));
         Add(counts.Concat(old.Select(each => each.Negated())));
     }
+
+    /// <summary>Notes a sale on the ledger whose session this node has lost.</summary>
+    public void AddRecovered(LegId leg, Timestamp start) => db.Execute(
+        "INSERT OR IGNORE INTO journal_recovered VALUES (NULL, ?1, ?2)", $"{leg}", start.UnixMs);
+
+    public long CountRecovered() => db.Number("SELECT count(*) FROM journal_recovered");
+
+    /// <summary>Lists those sales that started at a time or later, the last one first.</summary>
+    public List<(long Number, LegId Leg)> ListRecovered(long before, long fromMs, int limit) =>
+        db.Select(
+            "SELECT number, leg FROM journal_recovered WHERE number < ?1 AND started_ms >= ?2 "
+                + "ORDER BY number DESC LIMIT ?3",
+            row => (row.GetInt64(0), LegId.Parse(row.GetString(1))), before, fromMs, limit);
 
     /// <summary>Adds up a range of <see cref="JournalSum.At"/>. The results have its start.
     /// </summary>

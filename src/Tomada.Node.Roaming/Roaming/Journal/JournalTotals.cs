@@ -45,6 +45,10 @@ internal sealed class JournalTotals
         }
     }
 
+    /// <summary>Returns the leg under which an ad hoc sale to a member is on the ledger.</summary>
+    public static LegId? FindSoldLeg(SessionSources records, CpoSession session) =>
+        session.Reservation is null && session.Home != records.Self ? session.Voucher?.Leg : null;
+
     /// <summary>Adds up each range between two neighbors in a rising list of slots.</summary>
     public List<JournalSum>[] Sum(SumKind[] kinds, params long[] bounds) => _store.Read(rows =>
     {
@@ -76,9 +80,14 @@ internal sealed class JournalTotals
                where session.Home == self || session.Evse.Company == self
                select ($"{session.Id}", Count(records, finder.Of(session))),
             .. (records.Cpo?.ListUnfinished(fromMs - LedgerLimits.SessionMsMax, untilMs) ?? [])
-                .Select(each => ($"{each.Id}", Count(records, each))),
+                .SelectMany(CountInsteadOfCdr),
             .. records.Emsp!.ListUnbilled(fromMs, untilMs)
                 .Select(each => ($"{each.Leg}", Count(records, finder.Of(each)))),
         ];
+
+        (string, List<JournalSum>)[] CountInsteadOfCdr(CpoSession session) =>
+            FindSoldLeg(records, session) is { } leg
+                ? [($"{session.Id}", Count(records, session)), ($"{leg}", [])]
+                : [($"{session.Id}", Count(records, session))];
     }
 }

@@ -41,14 +41,13 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
                 writes.Add(rows => Book(rows, due.Account, item, charge.RecordedAt ?? now));
             }
 
-            // An ad hoc session counts once: by the CPO's record, or else by its newest CDR.
-            bool isCounted = charge.Type != ChargeType.AdHoc
-                || (role == ChargeRole.Roaming && ReferenceEquals(charge, charges[^1]));
-            if (isCounted)
+            if (charge.Type != ChargeType.AdHoc)
             {
-                List<JournalSum> counts = [.. JournalSum.Count(charge, role)];
-                string key = charge.Type == ChargeType.AdHoc ? $"{charge.Leg}" : charge.Id;
-                writes.Add(rows => rows.SetCounts(key, counts));
+                writes.Add(rows => rows.SetCounts(charge.Id, [.. JournalSum.Count(charge, role)]));
+            }
+            else if (role != ChargeRole.Own && ReferenceEquals(charge, charges[^1]))
+            {
+                writes.Add(CountAdHoc(charge, role));
             }
         }
 
@@ -67,5 +66,26 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
         {
             // The export of that line's month reports the damage.
         }
+    }
+
+    /// <summary>Counts a session by its newest CDR, so that a sale needs no record of the CPO. That
+    /// record counts again once the CDR is revoked.</summary>
+    private Action<JournalRows> CountAdHoc(CompanyCharge charge, ChargeRole role)
+    {
+        ChargeFinder finder = new(sources);
+        bool isSale = role == ChargeRole.Visitor;
+        List<JournalSum> counts =
+            isSale && finder.IsRevoked(charge) ? [] : [.. JournalSum.Count(charge, role)];
+        bool isRecovered = isSale
+            && sources.History.State.MayPrecede(charge.StartedAt, sources.LostBeforeMs)
+            && finder.IsOnlyOnLedger(charge);
+        return rows =>
+        {
+            rows.SetCounts($"{charge.Leg}", counts);
+            if (isRecovered)
+            {
+                rows.AddRecovered(charge.Leg!.Value, charge.StartedAt);
+            }
+        };
     }
 }

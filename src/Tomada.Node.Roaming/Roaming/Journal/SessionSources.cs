@@ -1,6 +1,7 @@
 using Tomada.Charging;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -25,6 +26,8 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
     /// <summary>The wall time in Unix ms before which a restore may have lost records.</summary>
     public long? LostBeforeMs { get; init; }
 
+    public IReadOnlyList<DataGap> Gaps { get; init; } = [];
+
     /// <summary>Returns the car that reserved a trip, or null.</summary>
     public Func<TripId, string?> CarOf { get; init; } = _ => null;
 
@@ -39,6 +42,11 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
 
     /// <summary>Whether the history reaches back to the first block.</summary>
     public bool IsComplete => History.Index.From(HistoryPart.Retired) <= 1;
+
+    /// <summary>Returns whether a loss of data may have taken sales from a range of ledger time.
+    /// </summary>
+    public bool MayLackSales(Timestamp? from, Timestamp? until) => Gaps.Any(
+        each => each.Affects(History.State, from?.UnixMs ?? 0, until?.UnixMs ?? long.MaxValue));
 
     public DriverSession? FindSession(LegId leg) =>
         Known?.GetValueOrDefault(leg) ?? Emsp?.Find(leg);

@@ -147,7 +147,8 @@ public sealed class DirectoryRecovery(
     private bool RestoreFiles(RecoverStep step)
     {
         string[] found;
-        using (Restoration restoration = Stage(step, suspends: true, out _))
+        RestoreReport report;
+        using (Restoration restoration = Stage(step, suspends: true, out report))
         {
             found = [.. step.Files!.Where(x => File.Exists(Path.Combine(restoration.Staging, x)))];
             foreach (string name in found)
@@ -167,7 +168,7 @@ public sealed class DirectoryRecovery(
             }
         }
 
-        AcceptLoss(found);
+        AcceptLoss(found, found.Contains(Databases.Drivers.FileName) ? report.Record.DataAt : null);
         if (found.Length == step.Files!.Count)
         {
             // Otherwise the copy that supplied the files would look like a rival from now on.
@@ -189,10 +190,10 @@ public sealed class DirectoryRecovery(
     }
 
     /// <summary>Does what a start does, and also moves malformed files aside.</summary>
-    private bool AcceptLoss(string[] restored)
+    private bool AcceptLoss(string[] restored, DateTimeOffset? journalAt = null)
     {
         using NodeStore store = NodeHost.OpenStore(_directory);
-        DataCheckFeature.Run(store, setsAside: true, wall.GetUtcNow());
+        DataCheckFeature.Run(store, setsAside: true, wall.GetUtcNow(), journalAt: journalAt);
         store.Holds.Release([.. restored.Select(name => new Hold(HoldKind.File, name))]);
         return true;
     }

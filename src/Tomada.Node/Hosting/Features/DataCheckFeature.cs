@@ -45,21 +45,17 @@ internal sealed partial class DataCheckFeature(
         tasks.Add(new Worker("database check", () =>
         {
             _unusable = LostFiles.ListUnusable(store.DataDirectory);
-            if (_unusable.Contains(Databases.Ocpi.FileName))
-            {
-                store.LostTimes.AddOcpi(settings.Clock.GetUtcNow());
-            }
-
             return Due.In(s_period);
         })
         { Retry = new(s_period, s_period) });
         return Task.CompletedTask;
     }
 
-    /// <summary>Checks the databases, and applies the holds. It can be repeated.</summary>
+    /// <summary>Checks the databases, and applies the holds. It can be repeated. If a copy has just
+    /// replaced the journal, <c>journalAt</c> is its time.</summary>
     internal static List<LostFile> Run(
         NodeStore store, bool setsAside, DateTimeOffset now, bool isFirstOfPair = false,
-        bool isCopied = false)
+        bool isCopied = false, DateTimeOffset? journalAt = null)
     {
         try
         {
@@ -76,8 +72,7 @@ internal sealed partial class DataCheckFeature(
                 lost.Add(new(StoreFile.Name, "may be older than the copy that it has taken over"));
             }
 
-            Suspend(store, lost, now);
-            store.LostTimes.AddLongOutage(now);
+            Suspend(store, lost, now, journalAt ?? DateTimeOffset.UnixEpoch);
             if (lost.Count > 0)
             {
                 HistoryRecord.Restart(store, isCopied);
@@ -111,11 +106,12 @@ internal sealed partial class DataCheckFeature(
         && store.ReadMeta(RecoveryStore.RestoredKey) is null
         && store.Read(Revision.Of) != 0;
 
-    private static void Suspend(NodeStore store, List<LostFile> lost, DateTimeOffset now)
+    private static void Suspend(
+        NodeStore store, List<LostFile> lost, DateTimeOffset now, DateTimeOffset journalAt)
     {
         if (store.ReadMeta(MetaRecord.GenesisKey) is null)
         {
-            store.Holds.NoteEmpty(now);
+            store.Gaps.NoteEmpty(now);
         }
 
         if (lost.Count == 0)
@@ -136,20 +132,12 @@ internal sealed partial class DataCheckFeature(
             RestoredNumbers.Skip(Path.Combine(store.DataDirectory, GatewayDatabase.Folder), now);
         }
 
-        if (lost.Exists(each => each.Name == Databases.Ocpi.FileName))
-        {
-            store.LostTimes.AddOcpi(now);
-        }
-
-        RestoreRecord record = new(now, DataAt: now, IsComplete: false);
-        if (lost.Exists(each => each.Name == StoreFile.Name))
-        {
-            store.LostTimes.Add(record);
-        }
-
-        LocalRestore.Record(store.DataDirectory, store.Database, record, holds);
+        LocalRestore.Record(
+            store.DataDirectory, store.Database, new(now, DataAt: now, IsComplete: false), holds,
+            lost.Exists(each => each.Name == Databases.Drivers.FileName) ? journalAt : null);
         StaffRestore.Suspend(store.DataDirectory);
         store.Holds.Reload();
+        store.Gaps.Reload();
     }
 
     /// <summary>The files of earlier releases have none. The node also works without them.

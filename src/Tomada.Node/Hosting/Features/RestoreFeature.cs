@@ -6,7 +6,7 @@ using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
 
-/// <summary>Reports the devices, cards and staff that a restore has suspended.</summary>
+/// <summary>Reports what staff must confirm or compare after a restore.</summary>
 internal sealed class RestoreFeature(
     NodeStore store, StaffServices staff, HealthSources health, Supervisor tasks) : NodeFeature
 {
@@ -61,6 +61,17 @@ internal sealed class RestoreFeature(
         if (_staff > 0)
         {
             yield return Finding("staff", $"Staff accounts and API tokens ({_staff}) are rejected");
+        }
+
+        if (store.Gaps.All.Any(each => !each.IsCompared))
+        {
+            yield return new(
+                HealthCodes.TaskOpen, "restore",
+                "This node was restored or has lost data, so sales may be missing. Run 'tomada "
+                    + "restore status' to see what to compare.")
+            {
+                Duty = new("compareSales", "settings/restore"),
+            };
         }
 
         static HealthFinding Finding(string subject, string effect) => new(

@@ -90,41 +90,36 @@ public sealed class LostFileTests
         using TempDirectory data = new();
         using (NodeStore first = NodeHost.OpenStore(data.Path))
         {
-            Assert.Null(first.Holds.LostBeforeMs);
+            Assert.Null(first.Gaps.LostBeforeMs);
             DataCheckFeature.Run(first, setsAside: true, DateTimeOffset.UnixEpoch.AddSeconds(7));
         }
 
         using NodeStore store = NodeHost.OpenStore(data.Path);
-        Assert.Equal((7_000, null), (store.Holds.LostBeforeMs, store.Holds.Restore));
-        DataCheckFeature.Run(store, setsAside: true, DateTimeOffset.UnixEpoch.AddSeconds(9));
-        Assert.Equal(new LostTime(9_000), Assert.Single(store.LostTimes.List()) with { Id = 0 });
+        Assert.Equal((7_000, null), (store.Gaps.LostBeforeMs, store.Holds.Restore));
+        Assert.Empty(store.Gaps.All);
     }
 
-    [Theory]
-    [InlineData(1, false, null)]
-    [InlineData(3, false, 9_000L)]
-    [InlineData(3, true, 7_000L)]
-    public void The_loss_of_the_OCPI_database_is_stored_when_it_is_first_found(
-        int file, bool wasFound, long? atMs)
+    [Fact]
+    public void Only_a_lost_journal_leaves_a_gap_that_a_comparison_cannot_close()
     {
-        using Site site = new();
-        site.Do(Act.Run, 0, 63);
-        site.Do(Act.Delete, file, 0);
-        using NodeStore store = NodeHost.OpenStore(site.Data);
-        if (wasFound)
+        foreach ((int file, DatabaseSpec spec) in s_specs.Index().Skip(1))
         {
-            store.LostTimes.AddOcpi(DateTimeOffset.UnixEpoch.AddSeconds(7));
+            using Site site = new();
+            site.Do(Act.Run, 0, 63);
+            site.Do(Act.Delete, file, 0);
+            using NodeStore store = NodeHost.OpenStore(site.Data);
+
+            DataCheckFeature.Run(store, setsAside: true, DateTimeOffset.UnixEpoch.AddSeconds(9));
+
+            long? fromMs = spec == EmspStore.Spec ? 0 : null;
+            Assert.Equal([new DataGap(fromMs, 9_000, IsBrief: false)], store.Gaps.All);
         }
-
-        DataCheckFeature.Run(store, setsAside: true, DateTimeOffset.UnixEpoch.AddSeconds(9));
-
-        Assert.Equal(atMs, store.LostTimes.List().SingleOrDefault(x => x.IsOcpiOnly)?.AtMs);
     }
 
     [Theory]
-    [InlineData(7_000, true)]
-    [InlineData(9_000, false)]
-    public void An_upgrade_takes_the_last_restore_as_a_lost_time(long dataAtMs, bool isKnown)
+    [InlineData(7_000, 7_000L)]
+    [InlineData(9_000, null)]
+    public void An_upgrade_takes_the_last_restore_as_a_compared_gap(long dataAtMs, long? fromMs)
     {
         using TempDirectory data = new();
         using NodeStore store = NodeHost.OpenStore(data.Path);
@@ -132,18 +127,18 @@ public sealed class LostFileTests
         store.Write(db =>
         {
             db.Execute("INSERT INTO last_restore VALUES (1, 9000, ?1, 0, NULL)", dataAtMs);
-            db.RunScript($"DROP TABLE lost_times; {LostTimes.Migration}");
+            db.RunScript($"DROP TABLE data_gaps; {DataGaps.Migration}");
             return true;
         });
 
-        Assert.Equal(
-            isKnown ? [new LostTime(9_000, 7_000, UntilMs: 9_000) { Id = 1 }] : [],
-            store.LostTimes.List());
+        store.Gaps.Reload();
+        Assert.Equal([new DataGap(fromMs, 9_000, false, IsCompared: true)], store.Gaps.All);
     }
 
     [Theory]
     [InlineData("UPDATE restore_holds SET id = 'bia'")]
     [InlineData("UPDATE last_restore SET is_complete = 1")]
+    [InlineData("UPDATE data_gaps SET is_compared = 1")]
     public void A_changed_hold_stops_the_start(string damage)
     {
         using TempDirectory data = new();

@@ -13,7 +13,7 @@ export const t = texts({
   'drivers.billed': ['Billed to your drivers', 'Cobrado dos seus motoristas'],
   'drivers.cost': ['Roaming cost', 'Custo de roaming'],
   'drivers.margin': ['Retail margin without tax', 'Margem de varejo sem impostos'],
-  'drivers.incomplete': ['This node lacks older data', 'Este nó não tem os dados mais antigos'],
+  'drivers.incomplete': ['Some data may be missing', 'Podem faltar dados'],
   uptime: ['Uptime', 'Disponibilidade'],
   'uptime.detail': ['Offline time counts as down', 'O tempo offline reduz o índice'],
   trend: ['{change} vs. previous {n} days', '{change} sobre os {n} dias anteriores'],

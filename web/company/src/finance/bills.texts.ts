@@ -22,8 +22,8 @@ export const t = texts({
   'journal.purchases': ['Purchases from members', 'Compras de membros'],
   'journal.payments': ['Payments received, less sent', 'Pagamentos recebidos, menos os enviados'],
   'journal.incomplete': [
-    'This node lacks or is still reading a part of the history, so old charges may be missing.',
-    'Este nó não tem ou ainda está lendo parte do histórico, e podem faltar cobranças antigas.',
+    'Charges may be missing. This node lacks or is still reading a part of the history, or has lost data.',
+    'Podem faltar cobranças. Este nó não tem ou ainda está lendo parte do histórico, ou perdeu dados.',
   ],
   unpriced: [
     'The file lacks {n|# session|# sessions} without a final price.',

@@ -19,10 +19,10 @@ export const t = texts({
   'range.all': ['All time', 'Todo o histórico'],
   export: ['Export CSV', 'Exportar CSV'],
   incomplete: [
-    'This node does not have the network’s full history. Older sessions may be missing from '
-    + 'the list, the totals and the export.',
-    'Este nó não tem todo o histórico da rede. Sessões antigas podem faltar na lista, nos '
-    + 'totais e na exportação.',
+    'Sessions may be missing from the list, the totals and the export. This node lacks a part '
+    + 'of the network’s history, or has lost data of this time.',
+    'Podem faltar sessões na lista, nos totais e na exportação. Este nó não tem parte do '
+    + 'histórico da rede ou perdeu dados deste período.',
   ],
   partial: [
     'The list shows only the newest records so far. The totals and the export cover all of them.',

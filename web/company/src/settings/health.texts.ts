@@ -69,6 +69,7 @@ export const t = texts({
   'check.events-diverged': ['Changes not restored', 'Alterações não restauradas'],
   'check.standby-not-ready': ['Standby node', 'Nó reserva'],
   'check.data-lost': ['Local databases', 'Bancos de dados locais'],
+  'check.task-open': ['Other tasks', 'Outras tarefas'],
   'check.restore-unconfirmed': ['Confirmation after a restore', 'Confirmação após restauração'],
   'check.peer-mismatch': ['Compatibility with other nodes', 'Compatibilidade com outros nós'],
   'check.no-peers': ['Discovery of other nodes', 'Descoberta de outros nós'],

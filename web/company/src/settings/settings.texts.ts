@@ -12,6 +12,7 @@ export const t = texts({
   'tab.notifications': ['Notifications', 'Notificações'],
   'tab.audit': ['Audit log', 'Auditoria'],
   'tab.health': ['Health checks', 'Diagnóstico'],
+  'tab.restore': ['Restore', 'Restauração'],
   'tab.map': ['Map', 'Mapa'],
   'tab.integrations': ['Integrations', 'Integrações'],
   'integration.ocpi': ['OCPI backends', 'Backends OCPI'],

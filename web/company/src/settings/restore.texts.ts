@@ -1,0 +1,89 @@
+import { texts } from '../../../shared/texts';
+
+export const t = texts({
+  never: ['This node has never lost data.', 'Este nó nunca perdeu dados.'],
+  gap: [
+    'Local changes from {from} to {until} are lost.',
+    'As alterações locais de {from} a {until} foram perdidas.',
+  ],
+  'gap.brief': [
+    'The node was restored with its data of {from}. About a second of changes may be lost.',
+    'O nó foi restaurado com os dados de {from}. Cerca de um segundo de alterações pode ter se perdido.',
+  ],
+  'gap.unknown': [
+    'Local data from before {until} was lost.', 'Dados locais anteriores a {until} foram perdidos.',
+  ],
+  back: ['Came back', 'Recuperado'],
+  ledger: ['The node has the newest blocks of the ledger.', 'O nó tem os blocos mais recentes do livro-razão.'],
+  catchingUp: [
+    'The node is still catching up, so this list may grow.',
+    'O nó ainda está se atualizando, e esta lista pode crescer.',
+  ],
+  sales: [
+    '{n|# sale|# sales} to members came back from the ledger.',
+    '{n|# venda a membro voltou|# vendas a membros voltaram} do livro-razão.',
+  ],
+  trips: [
+    '{n|# trip stays|# trips stay} reserved, but the car is no longer known.',
+    '{n|# viagem continua reservada|# viagens continuam reservadas}, mas o carro não é mais conhecido.',
+  ],
+  purchases: [
+    '{n|# session is|# sessions are} billed to you, but the driver is no longer known. Check each CDR.',
+    '{n|# sessão foi cobrada|# sessões foram cobradas} de você, mas o motorista não é mais conhecido. '
+    + 'Confira cada CDR.',
+  ],
+  held: ['Held', 'Retido'],
+  stations: [
+    '{n|# charging station|# charging stations} cannot log in.',
+    '{n|# estação de recarga não pode|# estações de recarga não podem} se conectar.',
+  ],
+  cars: ['{n|# car|# cars} cannot log in.', '{n|# carro não pode|# carros não podem} se conectar.'],
+  cards: ['Your cards are rejected.', 'Seus cartões são recusados.'],
+  'confirm.stations': ['Confirm stations', 'Confirmar estações'],
+  'confirm.cars': ['Confirm cars', 'Confirmar carros'],
+  'confirm.cards': ['Confirm cards', 'Confirmar cartões'],
+  'confirm.means': [
+    'They work again. First repeat every revocation and block that you made in the lost time.',
+    'Eles voltam a funcionar. Antes, repita cada revogação e bloqueio feito no período perdido.',
+  ],
+  staff: [
+    '{n|# account or API token is|# accounts or API tokens are} disabled. Check them, and run '
+    + '“tomada staff confirm” on the server.',
+    '{n|# conta ou token de API está desativado|# contas ou tokens de API estão desativados}. '
+    + 'Confira e execute “tomada staff confirm” no servidor.',
+  ],
+  sessions: [
+    '{n|# session|# sessions} may be incomplete or already invoiced.',
+    '{n|# sessão pode estar incompleta ou já faturada|# sessões podem estar incompletas ou já faturadas}.',
+  ],
+  payments: [
+    'Open payments of earlier periods wait until you confirm that your bank has no order for them.',
+    'Pagamentos em aberto de períodos anteriores aguardam você confirmar que o banco não tem a ordem.',
+  ],
+  invoices: [
+    'Invoices of earlier periods wait until you confirm that you have not sent them.',
+    'Faturas de períodos anteriores aguardam você confirmar que não as enviou.',
+  ],
+  compare: ['To compare', 'A conferir'],
+  records: [
+    'Look in your stations’ and backends’ records for sessions that the list lacks, and bill them by hand.',
+    'Procure nos registros das estações e dos backends as sessões que faltam na lista e cobre-as manualmente.',
+  ],
+  partners: [
+    'Ask your roaming partners for their CDRs of that time, and invoice the missing ones by hand.',
+    'Peça aos parceiros de roaming os CDRs desse período e fature manualmente os que faltam.',
+  ],
+  finish: ['The reminder stays until you have compared.', 'O lembrete fica até que você confira.'],
+  compared: ['Mark as compared', 'Marcar como conferido'],
+  'compared.means': [
+    'The reminder ends. Totals stay marked as incomplete for a time whose sales may be lost.',
+    'O lembrete termina. Os totais de um período cujas vendas podem ter se perdido continuam marcados como incompletos.',
+  ],
+  toSessions: ['Show sessions', 'Ver sessões'],
+  toSearch: ['Search by ID', 'Buscar por ID'],
+  toUsers: ['Show users', 'Ver usuários'],
+  toReview: ['Review sessions', 'Revisar sessões'],
+  toPayments: ['Show payments', 'Ver pagamentos'],
+  toInvoices: ['Show invoices', 'Ver faturas'],
+  toPartners: ['Show partners', 'Ver parceiros'],
+});
