@@ -7,8 +7,8 @@ using Tomada.Primitives;
 namespace Tomada.Node.Storage;
 
 /// <summary>A time in which the node may have made local changes that it no longer has.</summary>
-/// <param name="FromMs">The wall time of the data that is left, in Unix ms; null if unknown.
-/// </param>
+/// <param name="FromMs">The wall time of the data that is left, in Unix ms; null if unknown,
+/// and 0 if nothing is left.</param>
 /// <param name="UntilMs">The wall time at which the node continued with that data.</param>
 /// <param name="IsBrief">Whether the copy was current, so that about a second is lost.</param>
 /// <param name="IsCompared">Whether staff have compared that time with other records.</param>
@@ -32,14 +32,17 @@ public sealed record DataGap(long? FromMs, long UntilMs, bool IsBrief, bool IsCo
 /// <summary>Stores every loss of local data. Reads use memory only. Thread-safe.</summary>
 public sealed class DataGaps
 {
-    /// <summary>Staff have already dealt with a restore by an earlier release.</summary>
-    internal const string Migration = """
+    internal const string Migration = $"""
         CREATE TABLE data_gaps (
             until_ms INTEGER PRIMARY KEY, from_ms INTEGER, is_brief INTEGER NOT NULL,
             is_compared INTEGER NOT NULL, sha256 BLOB) STRICT;
-        INSERT INTO data_gaps
-            SELECT at_ms, iif(data_ms < at_ms, data_ms, NULL), is_complete, 1, NULL
-            FROM last_restore;
+        INSERT INTO data_gaps {OfEarlierRelease};
+        """;
+
+    // Staff have dealt with it. An active node of that release still copies it to its standby.
+    private const string OfEarlierRelease = """
+        SELECT at_ms, iif(data_ms < at_ms, data_ms, NULL), is_complete, 1, NULL FROM last_restore
+        WHERE at_ms NOT IN (SELECT until_ms FROM data_gaps)
         """;
 
     private const string EmptyKey = "empty-at";
@@ -77,6 +80,14 @@ public sealed class DataGaps
     public void NoteCompared() =>
         Change(db => All.Sum(each => Save(db, each with { IsCompared = true })));
 
+    /// <summary>Shortens the gaps of a lost journal to the time after its copy.</summary>
+    public void NoteJournalRestored(DateTimeOffset copyAt)
+    {
+        long atMs = copyAt.ToUnixTimeMilliseconds();
+        Change(db => All.Where(each => each.FromMs == 0 && each.UntilMs > atMs)
+            .Sum(each => Save(db, each with { FromMs = atMs })));
+    }
+
     internal void NoteEmpty(DateTimeOffset now)
     {
         byte[] bytes = new byte[sizeof(long)];
@@ -86,7 +97,8 @@ public sealed class DataGaps
 
     internal void Reload()
     {
-        All = _file.Read(db => db.Select("SELECT * FROM data_gaps ORDER BY until_ms", ToGap));
+        All = _file.Read(db => db.Select(
+            $"SELECT * FROM data_gaps UNION ALL {OfEarlierRelease} ORDER BY 1", ToGap));
         EmptyAtMs = MetaRows.Read(_file, EmptyKey) is { } bytes
             ? BinaryPrimitives.ReadInt64BigEndian(bytes)
             : null;

@@ -130,7 +130,7 @@ public sealed class RestoreHolds
     /// <returns>All suspensions.</returns>
     internal static List<Hold> Begin(
         SqliteConnection connection, RestoreRecord restore, IEnumerable<Hold> holds,
-        DateTimeOffset? journalAt = null)
+        bool lacksJournal = false)
     {
         long at = restore.At.ToUnixTimeMilliseconds();
         long dataAt = restore.DataAt.ToUnixTimeMilliseconds();
@@ -138,8 +138,8 @@ public sealed class RestoreHolds
             "INSERT OR REPLACE INTO last_restore VALUES (1, ?1, ?2, ?3, ?4)",
             at, dataAt, restore.IsComplete,
             RowHash.Of(RestoreTable, KeyOf(at, dataAt, restore.IsComplete), []));
-        long? fromMs = dataAt < at ? dataAt : journalAt?.ToUnixTimeMilliseconds();
-        DataGaps.Save(connection, new(fromMs, at, IsBrief: restore.IsComplete));
+        long? knownMs = dataAt < at ? dataAt : null;
+        DataGaps.Save(connection, new(lacksJournal ? 0 : knownMs, at, restore.IsComplete));
         foreach (Hold each in holds)
         {
             connection.Execute(

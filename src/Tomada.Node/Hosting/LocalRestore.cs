@@ -176,11 +176,10 @@ public static class LocalRestore
         return Record(staging, file, record, []);
     }
 
-    /// <summary>Records a restore in an open <c>node.db</c>, with further holds. If only some files
-    /// are lost, <c>journalAt</c> is the age of a replaced journal.</summary>
+    /// <summary>Records a restore in an open <c>node.db</c>, with further holds.</summary>
     internal static List<Hold> Record(
         string directory, Database file, RestoreRecord record, IReadOnlyList<Hold> further,
-        DateTimeOffset? journalAt = null)
+        bool lacksJournal = false)
     {
         List<Hold> holds = record.IsComplete || !HasCards(directory)
             ? [.. further]
@@ -192,7 +191,7 @@ public static class LocalRestore
                 record.At.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture));
             MetaRows.Write(db, new MetaRecord(MetaRecord.DeviceEpochKey, epoch));
             return RestoreHolds.Begin(
-                db, record, record.IsComplete ? holds : [.. holds, .. DevicesOf(db)], journalAt);
+                db, record, record.IsComplete ? holds : [.. holds, .. DevicesOf(db)], lacksJournal);
         });
     }
 

@@ -82,6 +82,10 @@ internal sealed class OcpiProblems(Database database, TimeProvider clock)
             "DELETE FROM problems WHERE connection = ?1 AND kind = ?2 AND key = ?3",
             connection, kind, key);
 
+    public bool Has(string connection, string kind, string key) => database.Read(db => db.Number(
+        "SELECT count(*) FROM problems WHERE connection = ?1 AND kind = ?2 AND key = ?3",
+        connection, kind, key)) > 0;
+
     public Task ClearAsync(string connection, string kind, string key) =>
         database.WriteAsync(db => Clear(db, connection, kind, key));
 

@@ -57,7 +57,8 @@ internal sealed class CdrBilling(
             : await _reports.SendAsync(charge, given, BackendStage.Final, whyNobody, terms);
         CdrComparison? difference =
             isUnpriced || left != given.Total ? null : FindDifference(session, left);
-        bool hasProblems = group.Cdrs.Count() > 1 || group.DoubtfulSession is not null;
+        bool hasProblems = group.Cdrs.Count() > 1 || group.DoubtfulSession is not null
+            || context.Problems.Has(stored.Connection, GuessedProblem, stored.Name);
         if (hasProblems || terms.IsBinding || difference is not null)
         {
             await context.Database.WriteAsync(db =>

@@ -168,7 +168,13 @@ public sealed class DirectoryRecovery(
             }
         }
 
-        AcceptLoss(found, found.Contains(Databases.Drivers.FileName) ? report.Record.DataAt : null);
+        AcceptLoss(found);
+        if (found.Contains(Databases.Drivers.FileName))
+        {
+            using NodeStore store = NodeHost.OpenStore(_directory);
+            store.Gaps.NoteJournalRestored(report.Record.DataAt);
+        }
+
         if (found.Length == step.Files!.Count)
         {
             // Otherwise the copy that supplied the files would look like a rival from now on.
@@ -190,10 +196,10 @@ public sealed class DirectoryRecovery(
     }
 
     /// <summary>Does what a start does, and also moves malformed files aside.</summary>
-    private bool AcceptLoss(string[] restored, DateTimeOffset? journalAt = null)
+    private bool AcceptLoss(string[] restored)
     {
         using NodeStore store = NodeHost.OpenStore(_directory);
-        DataCheckFeature.Run(store, setsAside: true, wall.GetUtcNow(), journalAt: journalAt);
+        DataCheckFeature.Run(store, setsAside: true, wall.GetUtcNow());
         store.Holds.Release([.. restored.Select(name => new Hold(HoldKind.File, name))]);
         return true;
     }

@@ -51,11 +51,10 @@ internal sealed partial class DataCheckFeature(
         return Task.CompletedTask;
     }
 
-    /// <summary>Checks the databases, and applies the holds. It can be repeated. If a copy has just
-    /// replaced the journal, <c>journalAt</c> is its time.</summary>
+    /// <summary>Checks the databases, and applies the holds. It can be repeated.</summary>
     internal static List<LostFile> Run(
         NodeStore store, bool setsAside, DateTimeOffset now, bool isFirstOfPair = false,
-        bool isCopied = false, DateTimeOffset? journalAt = null)
+        bool isCopied = false)
     {
         try
         {
@@ -72,7 +71,7 @@ internal sealed partial class DataCheckFeature(
                 lost.Add(new(StoreFile.Name, "may be older than the copy that it has taken over"));
             }
 
-            Suspend(store, lost, now, journalAt ?? DateTimeOffset.UnixEpoch);
+            Suspend(store, lost, now);
             if (lost.Count > 0)
             {
                 HistoryRecord.Restart(store, isCopied);
@@ -106,8 +105,7 @@ internal sealed partial class DataCheckFeature(
         && store.ReadMeta(RecoveryStore.RestoredKey) is null
         && store.Read(Revision.Of) != 0;
 
-    private static void Suspend(
-        NodeStore store, List<LostFile> lost, DateTimeOffset now, DateTimeOffset journalAt)
+    private static void Suspend(NodeStore store, List<LostFile> lost, DateTimeOffset now)
     {
         if (store.ReadMeta(MetaRecord.GenesisKey) is null)
         {
@@ -134,7 +132,7 @@ internal sealed partial class DataCheckFeature(
 
         LocalRestore.Record(
             store.DataDirectory, store.Database, new(now, DataAt: now, IsComplete: false), holds,
-            lost.Exists(each => each.Name == Databases.Drivers.FileName) ? journalAt : null);
+            lacksJournal: lost.Exists(each => each.Name == Databases.Drivers.FileName));
         StaffRestore.Suspend(store.DataDirectory);
         store.Holds.Reload();
         store.Gaps.Reload();

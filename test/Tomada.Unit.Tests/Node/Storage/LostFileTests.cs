@@ -113,6 +113,8 @@ public sealed class LostFileTests
 
             long? fromMs = spec == EmspStore.Spec ? 0 : null;
             Assert.Equal([new DataGap(fromMs, 9_000, IsBrief: false)], store.Gaps.All);
+            store.Gaps.NoteJournalRestored(DateTimeOffset.UnixEpoch.AddSeconds(7));
+            Assert.Equal(fromMs + 7_000, Assert.Single(store.Gaps.All).FromMs);
         }
     }
 
@@ -128,11 +130,15 @@ public sealed class LostFileTests
         {
             db.Execute("INSERT INTO last_restore VALUES (1, 9000, ?1, 0, NULL)", dataAtMs);
             db.RunScript($"DROP TABLE data_gaps; {DataGaps.Migration}");
-            return true;
+
+            // An active node that is not upgraded yet copies a later one to its standby.
+            return db.Execute("UPDATE last_restore SET at_ms = 12000, data_ms = 11000");
         });
 
         store.Gaps.Reload();
-        Assert.Equal([new DataGap(fromMs, 9_000, false, IsCompared: true)], store.Gaps.All);
+        Assert.Equal(
+            [new DataGap(fromMs, 9_000, false, true), new DataGap(11_000, 12_000, false, true)],
+            store.Gaps.All);
     }
 
     [Theory]
