@@ -83,7 +83,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     /// <summary>The eMSP of the signed values that were stored last.</summary>
     public CompanyId? SignedFor { get; private set; }
 
-    public LostTimes LostTimes => _database.LostTimes;
+    public NodeStore Database => _database;
 
     public IReadOnlyList<ReportCharge> Reports => [.. Ledger.Applied.OfType<ReportCharge>()];
 
@@ -158,9 +158,6 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         _database.History.CompleteCharges(Ledger.State.Height);
     }
 
-    public void DamageBlocks() =>
-        _database.Write(db => db.Execute("UPDATE blocks SET sha256 = zeroblob(32)"));
-
     /// <summary>Waits for a stored session. The clock moves only if it must.</summary>
     /// <param name="report">A report of the session.</param>
     /// <param name="holds">The condition.</param>
@@ -199,15 +196,13 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         await StartAsync();
     }
 
-    /// <summary>Runs what a start does after a loss of data, until it has nothing to do.</summary>
-    public async Task CreditLostFeesAsync(LostTime? added = null)
+    /// <summary>Keeps the node down while something happens, and lets it catch up.</summary>
+    public async Task MissAsync(Func<Task> happens)
     {
-        if (added is not null)
-        {
-            LostTimes.Save(added);
-        }
-
-        Cpo.CreditLostFees(_node.Tasks, LostTimes);
+        await SettleAsync();
+        await _node.DisposeAsync();
+        await happens();
+        await StartAsync();
         await SettleAsync();
     }
 
@@ -263,7 +258,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     {
         HandlerLedger ledger = Ledger.Desk with
         {
-            Archive = new ArchiveReader(_database.History, _database.Chain),
+            Archive = new ArchiveReader(_database.History),
             Submit = SubmitAsync,
         };
         ledger = _time?.Traffic.Delay(ledger) ?? ledger;

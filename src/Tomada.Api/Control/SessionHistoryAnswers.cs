@@ -126,6 +126,10 @@ public sealed record SessionDetailAnswer(SessionRowAnswer Session, ReadingAnswer
     /// <summary>The record of a penalty or a no-show fee.</summary>
     public BrokenLeg? Fee { get; init; }
 
+    /// <summary>Why this company's node found that its no-show fee is not due: NO_EVIDENCE, OUTAGE,
+    /// UNUSABLE, MOVED, CAME or REPLACED. Null otherwise, and at the eMSP.</summary>
+    public string? CreditReason { get; init; }
+
     /// <summary>The dispute, open or ended.</summary>
     public Dispute? Dispute { get; init; }
 

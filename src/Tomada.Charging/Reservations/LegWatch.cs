@@ -1,5 +1,6 @@
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Charging;
 
@@ -40,6 +41,11 @@ public enum LegExcuse
 public sealed record LegWatch(
     Timestamp UsableAt, BreakReason? Denied, LegExcuse Excuse = LegExcuse.None)
 {
+    public static Codec<LegWatch> Codec { get; } = RecordCodec<LegWatch>.Part()
+        .Field(1, "usableAt", x => x.UsableAt, Timestamp.Codec)
+        .OptionalValue(2, "denied", x => x.Denied, Codecs.Enum<BreakReason>())
+        .Field(3, "excuse", x => x.Excuse, Codecs.Enum<LegExcuse>());
+
     /// <summary>Why the EVSE cannot be used now; null if it can.</summary>
     public BreakReason? Trouble { get; private init; }
 

@@ -5,7 +5,7 @@ namespace Tomada.Charging;
 
 /// <summary>
 /// Decides which no-show fees the CPO credits. The ledger books one for every leg that ends
-/// without a session, even while the CPO's node is down.
+/// without a session, even while the CPO's node is down. It stands only if the node has evidence.
 /// </summary>
 public static class NoShowPolicy
 {
@@ -29,65 +29,85 @@ public static class NoShowPolicy
         return stands ? new CreditCdr(id, Money.Zero(fee.Penalty.Currency)) : null;
     }
 
-    /// <summary>Lists the legs at a session's location whose fee stands, although the session may
-    /// be their holder's.</summary>
-    public static IEnumerable<LegId> ListDisproved(
-        LedgerState state, CpoSession session, IReadOnlySet<EvseId> location) =>
-        from fee in state.Of(Tables.BrokenLegs).Values
-        where state.Edition.CorrectsCharges && fee.Home == session.Home
-        where CreateCredit(state, fee.Leg) is not null
-        from id in ListReplacements(state, fee.Leg).Prepend(fee.Leg)
-        let leg = state.FindLeg(id)
-        where leg is not null && location.Contains(leg.Request.Evse)
-        where leg.Request.Window.From.Since(session.Start) <= ChargingLimits.HolderEarlyMax
-        where HolderPolicy.MayBeOfHolder(state.Trips[id.Trip], leg, session)
-        where HolderPolicy.ExcuseOf(state, leg, session) != LegExcuse.None
-        group id by fee.Leg into disproved
-        select disproved.Key;
-
-    /// <summary>
-    /// Lists the legs whose fee a backend's CDR disproves. Only the eMSP knows whose card it was,
-    /// but if another of its drivers had taken the EVSE, no fee is due either.
-    /// </summary>
-    public static IEnumerable<LegId> ListDisproved(LedgerState state, FeeCheck cdr) =>
-        from fee in state.Of(Tables.BrokenLegs).Values
-        where fee.Home == cdr.Home && fee.Owner == cdr.Evse.Company
-        where CreateCredit(state, fee.Leg) is not null
-        from id in ListReplacements(state, fee.Leg).Prepend(fee.Leg)
-        let leg = state.FindLeg(id)
-        where leg is { State: LegState.Unused } && !(cdr.Start >= leg.GivenUpAt)
-        where leg.Request.Evse == cdr.Evse || id == cdr.Leg
-        where LegReports.StartWindow(state.Rules, leg).Contains(cdr.Start)
-        group id by fee.Leg into disproved
-        select disproved.Key;
-
-    /// <summary>Returns the credit of a leg from a time whose data the node has lost, or null.
-    /// Nothing shows that the node ran in that time, so it counts as an outage.</summary>
-    public static CreditCdr? FindLostCredit(LedgerState state, LegId id, TimeWindow lost)
+    /// <summary>Returns why a fee is not due, or null if it stands.</summary>
+    /// <param name="state">The ledger. It need not have the fee any more.</param>
+    /// <param name="fee">The fee and its watch.</param>
+    /// <param name="later">The result of <see cref="ListLaterStops"/>.</param>
+    /// <param name="sessions">The sessions at the leg's location.</param>
+    public static CreditReason? Decide(
+        LedgerState state, NoShowFee fee, IReadOnlyList<(Trip Trip, Leg Leg)> later,
+        IReadOnlyList<CpoSession> sessions)
     {
-        if (!state.Edition.CorrectsCharges || state.FindLeg(id) is not { } leg)
+        if (sessions.Any(each => ShowsArrival(state, fee.Trip, fee.Leg, each)))
         {
-            return null;
+            return CreditReason.Came;
         }
 
-        Timestamp from =
-            new[] { lost.From, leg.Request.Window.From, state.Trips[id.Trip].ProposedAt }.Max();
-        Timestamp until = new[] { lost.Until, LegWatch.EndOf(leg) }.Min();
-        return until.Since(from) >= ReservationPolicy.WaitOf(leg) ? CreateCredit(state, id) : null;
+        // A driver whom the CPO has failed at the later stop could not come.
+        if (later.Any(stop => stop.Leg.Attempt > 0
+            || stop.Leg.State is LegState.Charging or LegState.Fulfilled or LegState.Broken
+            || sessions.Any(each => ShowsArrival(state, stop.Trip, stop.Leg, each))))
+        {
+            return CreditReason.Replaced;
+        }
+
+        // A last observation counts the time that the node has missed as an outage.
+        return fee.Watch?.See(
+            fee.Trip, fee.Leg, null, hasTried: false, fee.Booked.At, state.Clock.Factor) switch
+        {
+            null => CreditReason.NoEvidence,
+            { Excuse: >= LegExcuse.Came } => CreditReason.Came,
+            { Excuse: LegExcuse.Moved } when fee.Leg.MovedFrom is not null => CreditReason.Moved,
+            { Denied: BreakReason.StationUnreachable } => CreditReason.Outage,
+            { Denied: not null } => CreditReason.Unusable,
+            _ => null,
+        };
     }
 
-    /// <summary>Lists the legs that took a leg's place at its location, one after the other.
+    /// <summary>
+    /// Lists the legs that took a leg's place at its location. If there is one, it adds the
+    /// journey's later stops there, because on a round trip a session can count for either stop.
     /// </summary>
-    public static IEnumerable<LegId> ListReplacements(LedgerState state, LegId id)
+    public static List<(Trip Trip, Leg Leg)> ListLaterStops(
+        LedgerState state, NoShowFee fee, Func<TripId, Trip?> findTrip)
     {
-        Leg? old = state.FindLeg(id);
-        for (Leg? leg = old; leg?.ReplacedBy is { } by && state.Trips.ContainsKey(by);)
+        Trip first = findTrip(fee.Trip.Id) ?? fee.Trip;
+        List<(Trip Trip, Leg Leg)> replacements =
+            [.. Follow(first, first.Legs[fee.Leg.Number - 1]).Skip(1)];
+        if (replacements.Count == 0)
         {
-            leg = state.Trips[by].Legs.FirstOrDefault(
-                each => IsSameVisit(state, old!, each.Request.Evse, each.Request.Window));
-            if (leg is not null)
+            return [];
+        }
+
+        while (first.Replaces is { } id && findTrip(id) is { } before)
+        {
+            first = before;
+        }
+
+        return
+        [
+            .. replacements,
+            .. from planned in first.Legs
+               from stop in Follow(first, planned)
+               let request = stop.Leg.Request
+               where request.Window.From > fee.Leg.Request.Window.From
+               where IsSameVisit(state, fee.Leg, request.Evse, request.Window)
+               select stop,
+        ];
+
+        IEnumerable<(Trip Trip, Leg Leg)> Follow(Trip trip, Leg old)
+        {
+            for (Leg? leg = old; leg is not null;)
             {
-                yield return new LegId(by, leg.Number);
+                yield return (trip, leg);
+                if (leg.ReplacedBy is not { } by || findTrip(by) is not { } next)
+                {
+                    yield break;
+                }
+
+                trip = next;
+                leg = next.Legs.FirstOrDefault(
+                    each => IsSameVisit(state, old, each.Request.Evse, each.Request.Window));
             }
         }
     }
@@ -98,78 +118,30 @@ public static class NoShowPolicy
         && state.Evses.GetValueOrDefault(evse)?.Published.Location
             == state.Evses.GetValueOrDefault(old.Request.Evse)?.Published.Location;
 
-    /// <summary>Returns the credit of a leg whose driver came for its replacement, or null.
+    /// <summary>Returns whether a session can change a fee that was decided before it ended.
     /// </summary>
-    /// <param name="state">The ledger, with the trips of all those legs.</param>
-    /// <param name="id">The replaced leg.</param>
-    /// <param name="sessionsOf">Lists the ad hoc sessions that may be a leg's holder's.</param>
-    public static CreditCdr? FindMovedCredit(
-        LedgerState state, LegId id, Func<LegId, IEnumerable<CpoSession>> sessionsOf)
-    {
-        if (!state.Edition.CorrectsCharges || CreateCredit(state, id) is not { } credit)
-        {
-            return null;
-        }
+    public static bool MayBeLate(CpoSession session) => session.Backend is not null
+        || session.Grant is { IsLate: true } or { Alias: not null } or { InPlaceOf: not null };
 
-        LegId[] replacements = [.. ListReplacements(state, id)];
-        return replacements.Length > 0 && replacements.Union(ListOtherStops(state, id)).Any(HasCome)
-            ? credit
-            : null;
-
-        // A driver whom the CPO has failed there could not come.
-        bool HasCome(LegId next) => state.FindLeg(next) is { } leg
-            && (leg.State is LegState.Charging or LegState.Fulfilled or LegState.Broken
-                || leg.Attempt > 0
-                || sessionsOf(next).Any(
-                    each => HolderPolicy.ExcuseOf(state, leg, each) != LegExcuse.None));
-    }
-
-    /// <summary>Returns the credit that is due for a leg that has ended, or null.</summary>
-    /// <param name="state">The ledger, with the leg's trip even if it is archived.</param>
-    /// <param name="id">The leg.</param>
-    /// <param name="watch">What the node saw of it.</param>
-    /// <param name="sessions">The ad hoc sessions that may be its holder's. They are read only if
-    /// a fee stands.</param>
-    public static CreditCdr? FindCredit(
-        LedgerState state, LegId id, LegWatch watch, IEnumerable<CpoSession> sessions)
-    {
-        if (!state.Edition.CorrectsCharges || state.FindLeg(id) is not { } leg)
-        {
-            return null;
-        }
-
-        if (CreateCredit(state, id) is not { } credit)
-        {
-            return null;
-        }
-
-        // A last observation counts the time that the node has missed.
-        watch = watch.WithSessions(state, leg, sessions).See(
-            state.Trips[id.Trip], leg, null, hasTried: false, state.Time, state.Clock.Factor);
-        bool isExcused = watch.Excuse == LegExcuse.Moved
-            ? leg.MovedFrom is not null
-            : watch.Excuse != LegExcuse.None;
-        return isExcused || watch.Denied is not null ? credit : null;
-    }
+    private static bool ShowsArrival(LedgerState state, Trip trip, Leg leg, CpoSession session) =>
+        leg.Request.Window.From.Since(session.Start) <= ChargingLimits.HolderEarlyMax
+        && (HolderPolicy.MayBeOfHolder(trip, leg, session)
+            || IsAtBackend(state, trip, leg, session))
+        && HolderPolicy.ExcuseOf(state, leg, session) != LegExcuse.None;
 
     /// <summary>
-    /// Lists the journey's later legs at the same location. On a round trip, an ad hoc session can
-    /// count for either stop there.
+    /// A backend can start a session without the node. Only the eMSP knows whose card it was, but
+    /// if another of its drivers had taken the EVSE, no fee is due either.
     /// </summary>
-    private static IEnumerable<LegId> ListOtherStops(LedgerState state, LegId id)
+    private static bool IsAtBackend(LedgerState state, Trip trip, Leg leg, CpoSession session)
     {
-        (Trip first, Leg old) = (state.Trips[id.Trip], state.FindLeg(id)!);
-        while (first.Replaces is { } before && state.Trips.ContainsKey(before))
-        {
-            first = state.Trips[before];
-        }
-
-        return
-            from planned in first.Legs.Select(leg => new LegId(first.Id, leg.Number))
-            from each in ListReplacements(state, planned).Prepend(planned)
-            let request = state.FindLeg(each)!.Request
-            where request.Window.From > old.Request.Window.From
-            where IsSameVisit(state, old, request.Evse, request.Window)
-            select each;
+        LegId id = new(trip.Id, leg.Number);
+        return session.Backend is { Stage: not BackendStage.Void }
+            && session.Home == trip.Home
+            && (session.Leg ?? session.Grant?.InPlaceOf ?? id) == id
+            && (session.Report.Evse == leg.Request.Evse || session.Grant is null)
+            && session.Start >= LegReports.StartWindow(state.Rules, leg).From
+            && session.Start < LegWatch.EndOf(leg)
+            && session.Period.Until > trip.ProposedAt;
     }
 }

@@ -38,27 +38,6 @@ public static class Archive
         return view.Writes == 0 ? state : state.With(view.ReadRows(), state.Tree);
     }
 
-    /// <summary>Returns a state for reading, with the fees of trips that have left it.</summary>
-    public static LedgerState ViewPastFees(LedgerState state, IEnumerable<RetiredTrip> trips)
-    {
-        Working view = new(state, state.Time);
-        foreach (RetiredTrip past in trips)
-        {
-            view.Trips.Put(past.Trip.Id, past.Trip);
-            foreach (BrokenLeg fee in past.Broken)
-            {
-                view.Of(Tables.BrokenLegs).Put(fee.Leg, fee);
-            }
-
-            foreach (Dispute dispute in past.Disputes ?? [])
-            {
-                view.Of(Tables.Disputes).Put(dispute.Session, dispute);
-            }
-        }
-
-        return view.Writes == 0 ? state : state.With(view.ReadRows(), state.Tree);
-    }
-
     /// <summary>Returns the trip or voucher that a transaction's rule looks for, if any.</summary>
     public static TripId? NamedBy(Body body) => body switch
     {

@@ -84,7 +84,7 @@ public sealed partial class ReplicationLoop
         Desk = desk;
         desk.WhyPaused = () =>
             recovery.Store.IsPaused(desk.State) ? RecoveryStore.RestoredText : null;
-        desk.Archive = new ArchiveReader(store.History, store.Chain);
+        desk.Archive = new ArchiveReader(store.History);
         desk.IsHalted = () => replicator.Halt is not null;
         Evidence = new EvidenceStore(store, wall);
         (LostKey, Recovery, Log, Outlooks) = (lostKey, recovery, log, outlooks);

@@ -6,6 +6,7 @@ using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Sessions;
 
@@ -153,6 +154,10 @@ internal sealed class SessionDetails(
         {
             MaxPowerW = evse?.Published.Connectors.Max(each => each.MaxPowerW),
             AutomaticReason = AutomaticReasonOf(detail.Dispute),
+            CreditReason =
+                detail.Fee is { } booked && sources.Cpo?.FindCreditReason(booked.Leg) is { } reason
+                    ? EnumNames.UpperSnake($"{reason}")
+                    : null,
             Disputable = DisputableCharges.List(
                 sources.History, sources.Self, detail.Cdr is { } cdr ? [cdr] : [],
                 detail.Fee is { } fee ? [fee] : []).Length > 0,

@@ -6,6 +6,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
 using Tomada.Node.Devices;
+using Tomada.Node.Devices.Rows;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Ocpi;
@@ -232,6 +233,7 @@ internal sealed class BusinessServices : IAsyncDisposable
             ListSince = Emsp.Tariffs.ListSince,
             MayBeInvoiced = RestoredAt is { } at ? x => Emsp.Outside.MayBeInvoiced(x, at) : null,
             FindBalance = leg => Credits.FindBalance(ReadHistory(), leg),
+            FindWatch = fee => Store.Read(db => WatchRows.Find(db, fee)),
             FindOwed = session => OwnPayers.FindOwed(Emsp, session),
             Unlock = new GatewayUnlock(Store.DataDirectory).UnlockAsync,
         };
@@ -247,7 +249,6 @@ internal sealed class BusinessServices : IAsyncDisposable
         }
 
         Cpo.AddWorkers(Tasks, RestoredAt);
-        Cpo.CreditLostFees(Tasks, Store.LostTimes);
         Health.Add(Cpo.InReview.CheckHealth);
         Health.Add(Cpo.Fees.CheckHealth);
     }

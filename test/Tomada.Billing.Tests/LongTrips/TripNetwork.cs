@@ -161,8 +161,9 @@ internal sealed record TripNetwork
         [
             .. from fee in State.Of(Tables.BrokenLegs).Values
                where fee.Home == Emsp && fee.Reason == BreakReason.NotUsed
-               where NoShowPolicy.FindCredit(State, fee.Leg, working, SessionsOf(fee.Leg)) is null
-               where NoShowPolicy.FindMovedCredit(State, fee.Leg, SessionsOf) is null
+               let seen = new NoShowFee(fee, State.Trips[fee.Leg.Trip], working)
+               let later = NoShowPolicy.ListLaterStops(State, seen, State.Trips.GetValueOrDefault)
+               where NoShowPolicy.Decide(State, seen, later, SessionsAt(seen.Leg)) is null
                select fee.Leg,
         ];
     }
@@ -173,12 +174,8 @@ internal sealed record TripNetwork
         return OsmImport.Read("map.osm", file, isBrazil: false, new ImportReport("ways"));
     }
 
-    private IEnumerable<CpoSession> SessionsOf(LegId id) =>
-        from session in _adHoc
-        let leg = State.FindLeg(id)!
-        where LocationOf(session.Report.Evse) == LocationOf(leg.Request.Evse)
-        where HolderPolicy.MayBeOfHolder(State.Trips[id.Trip], leg, session)
-        select session;
+    private CpoSession[] SessionsAt(Leg leg) =>
+        [.. _adHoc.Where(each => LocationOf(each.Report.Evse) == LocationOf(leg.Request.Evse))];
 
     private LocationId LocationOf(EvseId evse) => State.Evses[evse].Published.Location;
 

@@ -75,8 +75,6 @@ public class MoneyTests
         await AssertPartnerMonthsContinueAsync(stored);
     }
 
-    /// <summary>Three days are too few for a lost time, so only the stored watches find the fees.
-    /// </summary>
     [Theory]
     [MemberData(nameof(Releases))]
     public async Task The_fees_of_reservations_that_pass_during_the_upgrade_are_credited(
@@ -96,10 +94,21 @@ public class MoneyTests
 
         // The stored check finds a second fee that staff must lower. The health check reports
         // these only after ten minutes.
-        await Eventually.UntilAsync(
-            () => CountRows(Path.Combine(stored.Cpo.Data, "node.db"), "cpo_fee_checks") == 0);
-        await Eventually.UntilAsync(
-            () => CountRows(Path.Combine(stored.Cpo.Data, "node.db"), "cpo_fees") == 2);
+        string file = Path.Combine(stored.Cpo.Data, "node.db");
+        await Eventually.UntilAsync(() => CountRows(file, "cpo_fees") == 2
+            && CountRows(file, "cpo_no_shows") == stored.Facts["fees"]!.AsObject().Count
+            && CountRows(file, "cpo_no_shows WHERE is_open") == 0);
+        (string Name, string? Reason)[] expected =
+        [
+            ("settled", null), ("lowered", null), ("open", null), ("partly-credited", null),
+            ("unchecked", "CAME"), ("undecided", "OUTAGE"), ("backend-tomorrow", "OUTAGE"),
+        ];
+        foreach ((string name, string? reason) in expected)
+        {
+            JsonNode detail = await ControlAsync(
+                stored.Cpo, $"session-history/detail?id={stored.Facts["fees"].Text(name)}");
+            Assert.Equal((name, reason), (name, detail.Text("creditReason")));
+        }
     }
 
     [Theory]

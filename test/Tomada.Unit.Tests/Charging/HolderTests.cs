@@ -48,7 +48,7 @@ public class HolderTests
         CpoSession session = site.Charge(energyWh);
         session = session with
         {
-            Grant = null,
+            Grant = session.Grant! with { Voucher = null },
             Report = session.Report with
             {
                 StartedAt = Site.At(from),
@@ -105,17 +105,21 @@ public class HolderTests
                 Readings = [new(Site.At(minute + 9), 2_000)],
             },
         };
-        FeeCheck cdr = new(Site.Emsp, Site.Evse, Site.At(minute));
-        LegId[] due = isCredited ? [site.Id, last] : [last];
+        CpoSession cdr = session with
+        {
+            Grant = null,
+            Report = session.Report with { Evse = Site.Evse },
+            Backend = new BackendFacts(BackendStage.Final),
+        };
+        LegWatch working = new(site.State.Time, null);
 
-        Assert.Null(NoShowPolicy.FindMovedCredit(site.State, site.Id, _ => []));
-        Assert.Equal(
-            isCredited,
-            NoShowPolicy.FindMovedCredit(site.State, site.Id, id => id == last ? [session] : [])
-                is not null);
-        Assert.Equal(due.Order(), NoShowPolicy.ListDisproved(site.State, cdr).Order());
-        HashSet<EvseId> at = [Site.Evse];
-        Assert.Equal(due.Order(), NoShowPolicy.ListDisproved(site.State, session, at).Order());
+        Assert.Null(site.Decide(site.Id, working));
+        foreach (CpoSession late in (CpoSession[])[session, cdr])
+        {
+            Assert.Equal(
+                isCredited ? CreditReason.Replaced : null, site.Decide(site.Id, working, late));
+            Assert.Equal(CreditReason.Came, site.Decide(last, working, late));
+        }
 
         LegId Replace(LegId old, int from)
         {

@@ -93,14 +93,24 @@ internal sealed class Site : SessionCosts
     {
         World.AppendAt(At(26 * 60));
         Assert.Equal(LegState.Unused, Leg.State);
-        if (NoShowPolicy.FindCredit(State, Id, watch, sessions) is { } credit)
+        if (NoShowPolicy.CreateCredit(State, Id) is { } credit && State.Edition.CorrectsCharges
+            && Decide(Id, watch, sessions) is not null)
         {
             Apply(credit);
+            Assert.Null(NoShowPolicy.CreateCredit(State, Id));
         }
 
-        Assert.Null(NoShowPolicy.FindCredit(State, Id, watch, sessions));
         BrokenLeg? fee = State.Of(Tables.BrokenLegs).GetValueOrDefault(Id);
         return fee is null or { State: PenaltyState.Credited } ? 0 : fee.Penalty.Amount;
+    }
+
+    /// <summary>Returns why a fee on the ledger is not due, or null.</summary>
+    public CreditReason? Decide(LegId id, LegWatch? watch, params CpoSession[] sessions)
+    {
+        NoShowFee fee = new(State.Of(Tables.BrokenLegs)[id], State.Trips[id.Trip], watch);
+        return NoShowPolicy.Decide(
+            State, fee, NoShowPolicy.ListLaterStops(State, fee, State.Trips.GetValueOrDefault),
+            sessions);
     }
 
     public Site CloseEvse() =>

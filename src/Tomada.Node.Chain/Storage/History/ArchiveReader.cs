@@ -9,12 +9,9 @@ namespace Tomada.Node.Storage.History;
 /// that contains it, so that it never takes an archived CDR for one that was not reported.
 /// </summary>
 /// <param name="index">Holds the batches. Null where nothing is ever archived.</param>
-/// <param name="chain">Shows when a gap ended. Without it, every gap counts.</param>
-public sealed class ArchiveReader(HistoryIndex? index, ChainStore? chain = null)
+public sealed class ArchiveReader(HistoryIndex? index)
 {
     public static ArchiveReader None { get; } = new(null);
-
-    private PastFees Past => field ??= new();
 
     /// <summary>
     /// Returns the state with a trip or voucher in it, if that is archived. Returns null if this
@@ -63,44 +60,6 @@ public sealed class ArchiveReader(HistoryIndex? index, ChainStore? chain = null)
     /// <summary>Returns whether batches are missing, so that <see cref="FindAt"/> can miss records.
     /// </summary>
     public bool HasGaps(LedgerState state) => ListMissing(state).Count > 0;
-
-    /// <summary>Returns whether a missing batch can have a fee of a time, or a later one.</summary>
-    public bool MayLackArchivedFees(LedgerState state, Timestamp from)
-    {
-        if (index is null || !HasGaps(state))
-        {
-            return false;
-        }
-
-        // The index has the batch of every block that the node executed.
-        index.WaitUntilWritten();
-        return index.Holes(HistoryPart.Retired, state.Height) is not [.., var last]
-            || PastFees.MayEndAfter(chain, last, from.UnixMs);
-    }
-
-    /// <summary>Returns the state with a CPO's fees of a time that have left the ledger.</summary>
-    public LedgerState IncludePastFees(LedgerState state, CompanyId cpo, TimeWindow time) =>
-        index is not null && PastFees.MayExist(state, time.From)
-            ? Archive.ViewPastFees(state, Past.List(new(state, index), cpo, time))
-            : state;
-
-    /// <summary>Returns the state with the fees of one trip, if that has left the ledger.</summary>
-    public LedgerState IncludePastFees(LedgerState state, TripId id) =>
-        index is not null && PastFees.HasLeft(state, id)
-        && new HistoryView(state, index).Trip(id) is { } trip
-            ? Archive.ViewPastFees(state, [trip])
-            : state;
-
-    /// <summary>Returns whether the history can lack a CPO's fees since a time.</summary>
-    public bool MayLackPastFees(LedgerState state, CompanyId cpo, Timestamp from) =>
-        index is not null && PastFees.MayBeMissing(new(state, index), chain, cpo, from);
-
-    /// <summary>Returns when a CPO last changed or renewed the offer of an EVSE before a time.
-    /// </summary>
-    public Timestamp? FindLastOffer(LedgerState state, CompanyId cpo, Timestamp before) =>
-        index is null
-            ? null
-            : new HistoryView(state, index).Read(db => DayRows.FindLastOffer(db, cpo, before));
 
     /// <summary>Returns a batch, or null if this node lacks it.</summary>
     public BatchContent? ReadBatch(int batch) =>

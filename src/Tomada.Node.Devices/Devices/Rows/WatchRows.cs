@@ -21,11 +21,17 @@ internal static class WatchRows
 
     public static List<(LegId Leg, LegWatch Watch)> Read(SqliteConnection db) => db.Select(
         "SELECT leg, usable_at, denied, moved_for FROM station_watches WHERE leg <> ''",
-        row => (
-            LegId.Parse(row.GetString(0)),
-            new LegWatch(
-                new Timestamp(row.GetInt64(1)), ReasonOf(row, 2),
-                LegWatch.ReadExcuse(row.IsDBNull(3) ? null : row.GetInt64(3)))));
+        row => (LegId.Parse(row.GetString(0)), WatchOf(row)));
+
+    /// <summary>
+    /// Returns the watch of a fee's leg. It returns null if the reservation began before the first
+    /// watch, because a new watch takes all earlier time for usable.
+    /// </summary>
+    public static LegWatch? Find(SqliteConnection db, NoShowFee fee) => db.Select(
+        "SELECT leg, usable_at, denied, moved_for FROM station_watches WHERE leg = ?1 "
+            + "AND (SELECT usable_at FROM station_watches WHERE leg = '') <= max(?2, ?3)",
+        WatchOf, $"{fee.Booked.Leg}", fee.Leg.Request.Window.From.UnixMs,
+        fee.Trip.ProposedAt.UnixMs).FirstOrDefault();
 
     /// <summary>Saves a leg's watch. Null deletes it.</summary>
     public static int Save(SqliteConnection db, LegId leg, LegWatch? watch) => watch is null
@@ -35,6 +41,10 @@ internal static class WatchRows
             + "ON CONFLICT DO UPDATE SET usable_at = ?2, denied = ?3, moved_for = ?4",
             leg.ToString(), watch.UsableAt.UnixMs, OrNull(watch.Denied),
             watch.Excuse == LegExcuse.None ? DBNull.Value : (int)watch.Excuse);
+
+    private static LegWatch WatchOf(SqliteDataReader row) => new(
+        new Timestamp(row.GetInt64(1)), ReasonOf(row, 2),
+        LegWatch.ReadExcuse(row.IsDBNull(3) ? null : row.GetInt64(3)));
 
     private static BreakReason? ReasonOf(SqliteDataReader row, int column) =>
         row.IsDBNull(column) ? null : (BreakReason)row.GetInt32(column);

@@ -35,7 +35,6 @@ internal sealed class ConflictHandler(
     /// </summary>
     public void Start(LedgerState state)
     {
-        _legs.Add(state, state.Trips.Values, ledger.Self);
         foreach (BrokenLeg broken in state.Of(Tables.BrokenLegs).Values)
         {
             Note(broken);
@@ -44,12 +43,6 @@ internal sealed class ConflictHandler(
 
     public void On(Effect effect)
     {
-        if (effect is TripHeld held && ledger.State() is var state
-            && state.Trips.TryGetValue(held.Trip, out Trip? trip))
-        {
-            _legs.Add(state, [trip], ledger.Self);
-        }
-
         if (effect is LegBroken { Broken: var broken })
         {
             Note(broken);
@@ -145,7 +138,7 @@ internal sealed class ConflictHandler(
             }
         }
 
-        _legs.Save(state, id => cpo?.Fees.TrySettle(id, _legs[id]) ?? true);
+        _legs.Save(state, id => cpo?.Fees.MayForget(id, _legs[id]) ?? true);
         foreach ((BrokenLeg broken, _) in _told.Values.Where(x => IsOver(state, x.Broken, now))
             .ToArray())
         {
@@ -190,6 +183,9 @@ internal sealed class ConflictHandler(
         else if (!seen.HasSession && FindEnding(state, id, leg, shown) is { } ending)
         {
             EvseShown then = shown.IsOut ? shown : shown with { Since = LegWatch.EndOf(leg) };
+
+            // The fee is decided from the stored watch.
+            _legs.Save(state, _ => false);
             submitter.Submit($"break {id}", Break(state, trip, id, evse, then, ending), ct);
         }
     }

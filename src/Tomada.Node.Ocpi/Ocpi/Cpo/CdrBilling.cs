@@ -73,8 +73,15 @@ internal sealed class CdrBilling(
             await ListUnpricedAsync(stored);
         }
 
-        await NoShowFees.CreditAsync(context, cpo.LateHolders, charge, stored);
-        return session is null ? ChargeReports.NoRoom : null;
+        if (session is null)
+        {
+            return ChargeReports.NoRoom;
+        }
+
+        // A session names no eMSP if its reservation has left the ledger.
+        await NoShowFees.CreditAsync(
+            context, cpo.Fees, session with { Home = session.Home ?? charge.Home }, stored);
+        return null;
     }
 
     /// <summary>Returns whether a CDR and its session name two cards, whichever came first.

@@ -52,7 +52,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
 
     public HolderIndex Holders => _cpo.Holders;
 
-    public FeeCredits Fees => _cpo.Fees;
+    public FeeJudge Fees => _cpo.Fees;
 
     public BackendStations Stations { get; }
 

@@ -2,7 +2,6 @@ using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Roaming.Cpo;
-using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Cpo;
 
@@ -13,17 +12,9 @@ internal static class NoShowFees
     public const string Problem = "no-show-fee";
 
     public static async Task CreditAsync(
-        OcpiContext context, LateHolders holders, Charge charge, ReceivedObject cdr)
+        OcpiContext context, FeeJudge fees, CpoSession session, ReceivedObject cdr)
     {
-        // A card that was authorized in real time would have opened its reservation.
-        if (charge is { Reference: not null, LegKey: null } || charge.Home is not { } home)
-        {
-            return;
-        }
-
-        Timestamp start = ChargePeriods.ToLedger(context.Ledger.State(), charge.Start);
-        foreach (BrokenLeg fee in
-            await holders.CreditAsync(new FeeCheck(home, charge.Evse, start, charge.LegKey?.Leg)))
+        foreach (BrokenLeg fee in await fees.ReviewAsync(session))
         {
             await context.Problems.RaiseAsync(new OcpiProblem(
                 cdr.Connection, Problem, cdr.Name,

@@ -66,7 +66,7 @@ internal sealed class LegKeeper(
         if (leg is null || !IsKept(state, leg))
         {
             await _lock.ReleaseAsync(null, usedAt);
-            return await TrySettleAsync() ? null : CheckEvery;
+            return await TryForgetAsync() ? null : CheckEvery;
         }
 
         Trip trip = state.Trips[id.Trip];
@@ -157,7 +157,7 @@ internal sealed class LegKeeper(
     private static bool IsLocked(LedgerState state, Leg leg) =>
         state.Evses[leg.Request.Evse].Published.Guarantee == ReservationGuarantee.Locked;
 
-    /// <summary>A leg with a fee is stored at once, so that it is found after any outage.</summary>
+    /// <summary>A leg with a fee is stored at once, because it stands only with a watch.</summary>
     private async Task LoadWatchAsync(LedgerState state, Trip trip, Leg leg)
     {
         if (_watch is not null)
@@ -175,16 +175,16 @@ internal sealed class LegKeeper(
         _watch = _stored = watch;
     }
 
-    /// <summary>Credits the ended leg's fee if it is not due. Returns true when nothing is left.
+    /// <summary>Deletes the ended leg's watch. Returns false while its fee still needs it.
     /// </summary>
-    private async Task<bool> TrySettleAsync()
+    private async Task<bool> TryForgetAsync()
     {
         if ((_watch ?? context.Database.Read(db => KeptLegRows.FindWatch(db, id))) is not { } watch)
         {
             return true;
         }
 
-        if (!charging.Fees.TrySettle(id, watch))
+        if (!charging.Fees.MayForget(id, watch))
         {
             return false;
         }

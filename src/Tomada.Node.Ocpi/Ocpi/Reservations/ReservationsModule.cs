@@ -27,6 +27,8 @@ internal sealed class ReservationsModule : OcpiModule
         (_context, _evses, _locks) = (context, evses, new EvseLocks(context, evses, charging));
         SessionPulls sessions = new(context);
         _createKeeper = leg => new LegKeeper(context, evses, charging, _locks, sessions, leg);
+        charging.Fees.FindBackendWatch =
+            leg => context.Database.Read(db => KeptLegRows.FindWatch(db, leg));
         _locks.Bookings.Changed += Wake;
         evses.StatusChanged += evse => WakeAt(context.Ledger.State(), evse);
     }

@@ -95,20 +95,21 @@ internal static class CpoLimits
     /// <summary>Most such fees that staff see at once. The oldest come first.</summary>
     public const int FeesReportedMax = 20;
 
-    /// <summary>How often no-show fees are checked again while the history has a gap.</summary>
-    public static TimeSpan FeeCheckInterval { get; } = TimeSpan.FromHours(1);
+    /// <summary>How long before a late session a fee can be booked that the session disproves. It
+    /// covers a replaced leg's window, the time until its replacement, and that window.</summary>
+    public static TimeSpan FeeBeforeSessionMax { get; } = TimeSpan.FromDays(3);
 
-    /// <summary>How long such a check is repeated.</summary>
-    public static TimeSpan FeeChecksRepeatedFor { get; } = TimeSpan.FromDays(100);
+    /// <summary>How often a history with a gap is searched for skipped no-show fees.</summary>
+    public static TimeSpan FeeGapInterval { get; } = TimeSpan.FromHours(1);
 
-    /// <summary>How long such a check may take before staff see it.</summary>
-    public static TimeSpan FeeCheckDelayMax { get; } = TimeSpan.FromHours(6);
+    /// <summary>How long such a gap may last before staff see it.</summary>
+    public static TimeSpan FeeGapDelayMax { get; } = TimeSpan.FromHours(6);
 
-    /// <summary>How long after its first attempt, or a start of the node, staff see it.</summary>
-    public static TimeSpan FeeGapReportedFor { get; } = TimeSpan.FromDays(7);
+    /// <summary>How long a running node waits for such a gap to close.</summary>
+    public static TimeSpan FeeGapMax { get; } = TimeSpan.FromDays(7);
 
-    /// <summary>How many days before a restore the archive is searched for lost fees.</summary>
-    public const int LostFeeDaysMax = 100;
+    /// <summary>How often the follower of fees stores its place while it finds nothing.</summary>
+    public static TimeSpan FeePlaceSavedEvery { get; } = TimeSpan.FromDays(1);
 
     /// <summary>How long an offline authorization is valid, in wall time.</summary>
     public static TimeSpan OfflineStartWithin { get; } = TimeSpan.FromMinutes(10);

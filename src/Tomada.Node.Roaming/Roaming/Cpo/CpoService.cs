@@ -53,11 +53,10 @@ internal sealed class CpoService
         Reports = new ReportIntake(ledger, wall, Store, _book, pricing);
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
-        Fees = new FeeCredits(ledger, Store, Holders, wall, options.FindBalance);
-        LateHolders = new LateHolders(ledger, Store, Fees);
+        Fees = new FeeJudge(database, ledger, wall, options);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers,
-            LateHolders);
+            Fees);
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
         Review = new(ledger, _book, pricing, cards, checks, _billing, options.FindOwed);
         calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));
@@ -94,9 +93,7 @@ internal sealed class CpoService
 
     public HolderIndex Holders => _book.Holders;
 
-    public FeeCredits Fees { get; }
-
-    public LateHolders LateHolders { get; }
+    public FeeJudge Fees { get; }
 
     /// <summary>Sends the commands for all other EVSEs to the company's stations.</summary>
     public void AttachStations(ICpoStations stations) => _stations.Stations = stations;
@@ -138,8 +135,7 @@ internal sealed class CpoService
         }
 
         tasks.Add(Worker.Loop("CPO database", WriteAsync));
-        tasks.Add(Fees.CreateWorker());
-        tasks.Add(LateHolders.CreateWorker());
+        Fees.AddWorkers(tasks);
         tasks.Add(new Worker("CPO pruning", async _ => Due.In(
             await Task.Run(
                 () => Store.Prune(_ledger.State().TimeLessOutages(_ledger.Now())),
@@ -154,10 +150,6 @@ internal sealed class CpoService
             return Task.CompletedTask;
         }));
     }
-
-    /// <summary>Adds a worker for each loss of data that may have left no-show fees.</summary>
-    public void CreditLostFees(Supervisor tasks, LostTimes times) => times.List().ForEach(
-        each => tasks.Add(new LostFees(_ledger, Wall, Fees, times, each).CreateWorker()));
 
     private async Task<OrderResult> UnlockAsync(
         CompanyId home, UnlockCall call, CancellationToken ct)

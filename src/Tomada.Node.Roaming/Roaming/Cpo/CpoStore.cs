@@ -43,7 +43,6 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private const string Tariffs = "cpo_tariffs";
     private const string Standing = "cpo_standing";
     private const string Fees = "cpo_fees";
-    private const string FeeChecks = "cpo_fee_checks";
     private const string IsFinished = "is_open = 0 AND needs_review = 0";
 
     private readonly UnsavedProgress<Digest, CpoSession> _unsaved =
@@ -114,6 +113,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         CREATE TABLE cpo_fee_checks (
             id TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
         """,
+        FeeRows.Migration,
     ])
     {
         LargeTables = [Sessions],
@@ -171,17 +171,14 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     public Task SaveAsync(BrokenLeg fee) =>
         AddAsync(Fees, $"{fee.Leg}", BrokenLeg.Codec.Encode(fee));
 
-    public Task RemoveFeeAsync(LegId leg) => RemoveAsync(Fees, $"{leg}");
+    public Task RemoveFeeAsync(LegId leg) =>
+        EnqueueAsync(db => db.Execute("DELETE FROM cpo_fees WHERE id = ?1", $"{leg}"));
 
     public List<BrokenLeg> ListFees() => Read(Fees, BrokenLeg.Codec, "TRUE");
 
-    /// <summary>Stores a check that must be repeated. An earlier one with its ID stays.</summary>
-    public Task SaveAsync(FeeCheck check) =>
-        AddAsync(FeeChecks, $"{check.Id}", FeeCheck.Codec.Encode(check));
-
-    public Task RemoveAsync(FeeCheck check) => RemoveAsync(FeeChecks, $"{check.Id}");
-
-    public List<FeeCheck> ListFeeChecks() => Read(FeeChecks, FeeCheck.Codec, "TRUE");
+    /// <summary>Returns why the node has credited a no-show fee, or null.</summary>
+    public CreditReason? FindCreditReason(LegId leg) =>
+        store.Read(db => FeeRows.FindReason(db, leg));
 
     /// <summary>Finds the newest standing voucher that was known and valid at a time.</summary>
     public SignedStanding? FindStanding(CompanyId home, Currency currency, Timestamp at) => Read(
@@ -278,6 +275,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     /// <summary>Removes one batch of expired records. Returns whether there may be more.</summary>
     public bool Prune(Timestamp ledgerNow) => store.Write(connection =>
         connection.Execute("DELETE FROM cpo_standing WHERE keep_until_ms < ?1", ledgerNow.UnixMs)
+        + FeeRows.Prune(connection, ledgerNow)
         + connection.Execute(
             "DELETE FROM cpo_grants WHERE id IN "
             + "(SELECT id FROM cpo_grants WHERE until_ms < ?1 LIMIT ?2)",
@@ -327,9 +325,6 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private Task AddAsync(string table, string id, byte[] bytes) => EnqueueAsync(db => db.Execute(
         $"INSERT OR IGNORE INTO {table} VALUES (?1, ?2, ?3)",
         id, bytes, RowHash.Of(table, id, bytes)));
-
-    private Task RemoveAsync(string table, string id) =>
-        EnqueueAsync(db => db.Execute($"DELETE FROM {table} WHERE id = ?1", id));
 
     private void Write(SqliteConnection connection, CpoSession session)
     {
@@ -388,7 +383,8 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         }
     }
 
-    private async Task EnqueueAsync(Action<SqliteConnection> work)
+    /// <summary>Queues a write. If it fails, the node stops.</summary>
+    internal async Task EnqueueAsync(Action<SqliteConnection> work)
     {
         try
         {

@@ -16,90 +16,26 @@ internal sealed class FeeCredits
 {
     private readonly HandlerLedger _ledger;
     private readonly CpoStore _store;
-    private readonly HolderIndex _holders;
     private readonly TimeProvider _wall;
     private readonly Func<LegId, Money?> _findBalance;
     private readonly LedgerSubmitter _submitter;
     private readonly ConcurrentDictionary<LegId, Waiting> _fees = [];
-    private readonly ConcurrentDictionary<LegId, (LegId Leg, IReadOnlyList<CpoSession> Sessions)>
-        _awaited = [];
     private readonly Wakeup _wakeup = new();
 
     public FeeCredits(
-        HandlerLedger ledger, CpoStore store, HolderIndex holders, TimeProvider wall,
-        Func<LegId, Money?> findBalance)
+        HandlerLedger ledger, CpoStore store, TimeProvider wall, Func<LegId, Money?> findBalance)
     {
-        (_ledger, _store, _holders, _wall) = (ledger, store, holders, wall);
-        _findBalance = findBalance;
+        (_ledger, _store, _wall, _findBalance) = (ledger, store, wall, findBalance);
         _submitter = new(ledger);
-        Gaps = new(ledger, wall);
         store.ListFees().ForEach(Keep);
     }
 
-    public FeeGaps Gaps { get; }
-
-    /// <summary>Adds a fee that the state has. It is on disk when the task completes.</summary>
-    public async Task AddAsync(LedgerState state, LegId leg)
+    /// <summary>Adds a fee. It is on disk when the task completes.</summary>
+    public async Task AddAsync(BrokenLeg fee)
     {
-        if (_fees.ContainsKey(leg))
-        {
-            return;
-        }
-
-        BrokenLeg fee = state.Of(Tables.BrokenLegs)[leg];
         await _store.SaveAsync(fee);
         Keep(fee);
         _wakeup.Set();
-    }
-
-    /// <summary>Adds an ended leg's fee if it is not due. Returns whether its watch may be deleted.
-    /// </summary>
-    public bool TrySettle(LegId leg, LegWatch watch)
-    {
-        // While a replacement is ahead, only a change of it or of its sessions needs a new look.
-        if (_awaited.TryGetValue(leg, out var awaited)
-            && _ledger.State().FindLeg(awaited.Leg)?.State == LegState.Confirmed
-            && _holders.Of(awaited.Leg).SequenceEqual(awaited.Sessions))
-        {
-            return false;
-        }
-
-        _awaited.TryRemove(leg, out _);
-
-        // An EVSE that was never usable leaves no time in the watch.
-        Timestamp now = _ledger.Now();
-        Timestamp from = new[] { watch.UsableAt, now.Plus(-CpoLimits.FeeChecksRepeatedFor) }.Max();
-        string check = $"reservation {leg}";
-        if (_ledger.Archive.TryInclude(_ledger.State(), leg.Trip) is not { } state)
-        {
-            Gaps.Wait(check, from);
-            return false;
-        }
-
-        // After a long outage the fee can have left the ledger. LostFees covers only the outage.
-        if (state.FindLeg(leg) is null && watch is not { Denied: null, Excuse: LegExcuse.None })
-        {
-            // The device handlers call this several times a second.
-            bool mustRepeat = Gaps.IsResting(check) || Gaps.Search(
-                check, state, from, since: now,
-                () => state = _ledger.Archive.IncludePastFees(state, leg.Trip));
-            if (mustRepeat && state.FindLeg(leg) is null)
-            {
-                return false;
-            }
-        }
-
-        Gaps.End(check);
-        if (state.FindLeg(leg) is null)
-        {
-            // After a restore, the ledger can be behind the watches.
-            return state.Time >= watch.UsableAt;
-        }
-
-        IEnumerable<CpoSession> sessions = _holders.ListPossible(_ledger, leg);
-        return NoShowPolicy.FindCredit(state, leg, watch, sessions) is null
-            ? TrySettleReplaced(state, leg)
-            : AddAsync(state, leg).IsCompletedSuccessfully;
     }
 
     public Worker CreateWorker() => new("fee credits", StepAsync)
@@ -112,8 +48,7 @@ internal sealed class FeeCredits
         .Where(each => _wall.GetElapsedTime(each.Since) >= CpoLimits.FeeCreditDelayMax)
         .OrderBy(each => (each.Fee.At, each.Fee.Leg))
         .Take(CpoLimits.FeesReportedMax)
-        .Select(Describe)
-        .Concat(Gaps.CheckHealth());
+        .Select(Describe);
 
     private static HealthFinding Describe(Waiting waiting)
     {
@@ -125,48 +60,6 @@ internal sealed class FeeCredits
         {
             Duty = new("creditFee", $"sessions/{fee.Leg}", fee.Home, waiting.Owed),
         };
-    }
-
-    /// <summary>Returns whether the driver came for the leg's replacement, or no longer can.
-    /// </summary>
-    private bool TrySettleReplaced(LedgerState state, LegId leg)
-    {
-        if (!state.Edition.CorrectsCharges || NoShowPolicy.CreateCredit(state, leg) is null)
-        {
-            return true;
-        }
-
-        LegId last = leg;
-        while (state.FindLeg(last)!.ReplacedBy is { } by)
-        {
-            if (_ledger.Archive.TryInclude(state, by) is not { } view)
-            {
-                return false;
-            }
-
-            state = view;
-            LegId next = NoShowPolicy.ListReplacements(state, leg).LastOrDefault(leg);
-            if (next == last)
-            {
-                break;
-            }
-
-            last = next;
-        }
-
-        bool isOpen = state.FindLeg(last)!.State == LegState.Confirmed;
-        if (NoShowPolicy.FindMovedCredit(state, leg, id => _holders.ListPossible(_ledger, id))
-            is not null)
-        {
-            return AddAsync(state, leg).IsCompletedSuccessfully;
-        }
-
-        if (isOpen)
-        {
-            _awaited[leg] = (last, _holders.Of(last));
-        }
-
-        return !isOpen;
     }
 
     private void Keep(BrokenLeg fee) =>

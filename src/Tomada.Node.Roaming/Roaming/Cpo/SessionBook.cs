@@ -27,7 +27,6 @@ internal sealed class SessionBook
     public SessionBook(CpoStore store, ReviewIndex reviews, ILogger logger)
     {
         (_store, Reviews, _logger) = (store, reviews, logger);
-        Holders = new HolderIndex(store);
         store.ReadOpen().ForEach(each => Put(each, Task.CompletedTask));
         store.ListInReview().ForEach(id => reviews.Put(store.Find(id)!));
 
@@ -40,7 +39,7 @@ internal sealed class SessionBook
 
     public ReviewIndex Reviews { get; }
 
-    public HolderIndex Holders { get; }
+    public HolderIndex Holders { get; } = new();
 
     public List<CpoSession> ListOpen()
     {

@@ -16,7 +16,7 @@ namespace Tomada.Node.Roaming.Cpo;
 internal sealed class SessionWorker(
     Digest id, HandlerLedger ledger, TimeProvider wall, SessionBook book, SessionPricing pricing,
     EmspCalls emsp, SessionBilling billing, BackendIntake backend, StationRouter stations,
-    StandingCovers covers, LateHolders holders)
+    StandingCovers covers, FeeJudge fees)
 {
     private static readonly Backoff s_retry = new(CpoLimits.RetryMin, CpoLimits.RetryMax);
 
@@ -348,7 +348,7 @@ internal sealed class SessionWorker(
         }
 
         // A session that is too late to bill still shows that its driver came.
-        await holders.CreditAsync(known);
+        await fees.ReviewAsync(known);
 
         // Staff may have decided again during the call, even if they changed only the amount.
         // Otherwise the cap is now final, and may end a hold.

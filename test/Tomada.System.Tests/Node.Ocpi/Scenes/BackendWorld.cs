@@ -11,6 +11,7 @@ using Tomada.Node.Ocpi.Reservations;
 using Tomada.Node.Roaming;
 using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Tests.Scenes;
 
@@ -106,7 +107,7 @@ internal sealed class BackendWorld : SceneWorld
 
         (await _backend.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
 
-        Assert.Single(Service.Store.ListFees());
+        await Eventually.UntilAsync(() => Service.Store.ListFees().Count == 1);
         Assert.Empty(_bridge.Context.Problems.List(null, NoShowFees.Problem));
         Fail = _ => null;
         return await WaitForFeeAsync();
@@ -119,16 +120,24 @@ internal sealed class BackendWorld : SceneWorld
         DateTimeOffset start = Time.GetUtcNow().AddMinutes(1);
         await StayAwayAsync();
         Assert.Equal(new Amounts(Fee: 300), await SettleAsync());
+        await Eventually.UntilAsync(() =>
+        {
+            Pass(TimeSpan.FromSeconds(30));
+            return CountWatches("TRUE") == 0;
+        });
         BatchContent batch = await ArchiveAsync();
-        Charge charge = new(
-            default, OcpiParty.Of(Cpo), null, EvseOf(1), default, null, "card", null, start, start,
-            IsEnded: true, Emsp);
+        Timestamp from = ChargePeriods.ToLedger(Ledger.State, start);
+        ReportRequest report = new(
+            new(Guid.CreateVersion7()), EvseOf(1), from,
+            [new(from.Plus(TimeSpan.FromMinutes(10)), 2_000)], null,
+            Reason: SessionEndReason.Driver);
+        CpoSession session = (await Service.BackendReports.ReportAsync(
+            new(report, BackendStage.Final), new(WhyNobody: "no voucher", Home: Emsp)))!;
 
         await NoShowFees.CreditAsync(
-            _bridge.Context, Service.LateHolders, charge, new(charge.Party, true, "1", "cpo", []));
-        Assert.Single(Service.Store.ListFeeChecks());
+            _bridge.Context, Service.Fees, session, new(OcpiParty.Of(Cpo), true, "1", "cpo", []));
+        Assert.Single(Service.Store.ListFees());
         Receive(batch);
-        await Service.LateHolders.RepeatAsync(Stop);
         return await WaitForFeeAsync();
     }
 

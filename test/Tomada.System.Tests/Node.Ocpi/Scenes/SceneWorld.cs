@@ -192,17 +192,19 @@ internal abstract class SceneWorld : IAsyncDisposable
     {
         await _node.StopAsync();
         BatchContent batch = await ArchiveAsync();
-        await RestartWithoutBatchAsync();
+        await _node.DisposeAsync();
+        await StartHandlersAsync();
         Receive(batch);
     }
 
     public Task WaitForCreditAsync() => PassUntilAsync(() =>
         Ledger.State.Of(Tables.BrokenLegs).GetValueOrDefault(Id)?.State == PenaltyState.Credited);
 
-    /// <summary>Returns the fee's state once no credit is waiting.</summary>
+    /// <summary>Returns the fee's state once its credit has been tried.</summary>
     public async Task<PenaltyState?> WaitForFeeAsync()
     {
-        await PassUntilAsync(() => Service.Store.ListFees().Count == 0);
+        await PassUntilAsync(() => Service.Store.FindCreditReason(Id) is not null
+            && Service.Store.ListFees().Count == 0);
         return Ledger.State.Of(Tables.BrokenLegs)[Id].State;
     }
 

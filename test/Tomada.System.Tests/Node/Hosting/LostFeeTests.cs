@@ -42,7 +42,9 @@ public sealed class LostFeeTests : IAsyncDisposable
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    private FeeCredits Fees => _cpo.Services.GetRequiredService<CpoService>().Fees;
+    private CpoService Cpo => _cpo.Services.GetRequiredService<CpoService>();
+
+    private FeeJudge Fees => Cpo.Fees;
 
     public ValueTask DisposeAsync() => _network.DisposeAsync();
 
@@ -64,6 +66,7 @@ public sealed class LostFeeTests : IAsyncDisposable
 
         Assert.Equal(0, _emsp.Ledger.State.Of(Tables.Disputes)[leg].Remaining?.Amount);
         Assert.Empty(Fees.CheckHealth());
+        Assert.Equal(CreditReason.NoEvidence, Cpo.Store.FindCreditReason(leg));
         using PublicClient client = PublicClient.Open(_emsp.Data);
         StopFacts told = (await new StoryReader(client, Language.English).ReadAsync(leg.Trip, Stop))
             .Single().Stops.Single();
@@ -95,14 +98,26 @@ public sealed class LostFeeTests : IAsyncDisposable
         HealthFinding notice = Assert.Single(Fees.CheckHealth());
         Assert.Equal(($"{leg}", 300), (notice.Subject, notice.Duty!.Amount?.Amount));
         _cpo.Services.GetRequiredService<CreditIssuer>().Issue(
-            _cpo.Services.GetRequiredService<CpoService>().History, leg, Money.Zero(Currency.Brl));
+            Cpo.History, leg, Money.Zero(Currency.Brl));
         await _network.AdvanceAsync(CpoLimits.RetryMax);
         Assert.Empty(Fees.CheckHealth());
+    }
 
-        // A watch finds such a fee too, if it shows that the driver came.
-        LegWatch used = new(_cpo.Ledger.State.Time, null);
-        Assert.True(Fees.TrySettle(leg, used));
-        Assert.False(Fees.TrySettle(leg, used.With(LegExcuse.Came)));
+    /// <summary>Its new watches must not count as evidence for the blocks that it reads again.
+    /// </summary>
+    [Fact]
+    public async Task A_node_that_starts_from_its_keys_credits_it_while_it_is_on_the_ledger()
+    {
+        await _network.StartAsync(Stop);
+        LegId leg = await BackUpAndReserveAsync(Path.Combine(_network.Folder, "backup"));
+        await _network.TickDuringAsync(_cpo.StopAsync());
+        await _network.AdvanceAsync(TimeSpan.FromHours(6));
+        KeepOnlyKeys();
+
+        await _network.TickDuringAsync(_cpo.StartAsync(Stop));
+        await _network.AdvanceAsync(TimeSpan.FromHours(26));
+
+        Assert.Equal(0, _emsp.Ledger.State.Of(Tables.Disputes)[leg].Remaining?.Amount);
     }
 
     private Task WaitAsync(Func<LedgerState, bool> holds) =>

@@ -19,6 +19,7 @@ public sealed class SessionSearchTests : IDisposable
     public SessionSearchTests()
     {
         _db.Open();
+        _db.RunScript("CREATE TABLE blocks (height INTEGER);");
         _db.RunScript(string.Concat(CpoStore.Extension.Migrations));
         _db.RunScript(
             """

@@ -27,8 +27,8 @@ public sealed class ShippingTests : IAsyncDisposable
     [Fact]
     public void A_new_table_of_the_main_database_needs_a_decision() => Assert.Equal(
         [
-            "agreement_steps", "cpo_fee_checks", "cpo_fees",
-            "cpo_grants", "cpo_sessions", "cpo_standing", "cpo_tariffs", "device_credentials",
+            "agreement_steps", "cpo_fee_checks", "cpo_fee_place", "cpo_fees", "cpo_grants",
+            "cpo_no_shows", "cpo_sessions", "cpo_standing", "cpo_tariffs", "device_credentials",
             "device_log", "device_proofs", "device_replies", "device_reservations",
             "dispute_statements", "driver_app", "fault_reports", "last_restore", "lost_times",
             "meter_keys", "partner_details", "partner_limits",

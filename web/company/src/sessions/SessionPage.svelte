@@ -92,6 +92,10 @@
             {#if fee}
               <dt>{$t('cause')}</dt>
               <dd>{$label(`cause.${fee.reason}`)}</dd>
+              {#if found.creditReason}
+                <dt>{$t('notDue')}</dt>
+                <dd>{$label(`notDue.${found.creditReason}`)}</dd>
+              {/if}
               <dt>{$t('debtor')}</dt>
               <dd>{$named(session.kind === 'PENALTY' ? fee.owner : fee.home)}</dd>
             {:else}

@@ -124,6 +124,31 @@ export const t = texts({
     'A estação de recarga estava offline',
   ],
   'cause.NOT_USED': ['The driver did not arrive', 'O motorista não compareceu'],
+  notDue: ['Why it is not due', 'Por que não é devida'],
+  'notDue.NO_EVIDENCE': [
+    'Your node has no record that the charge point worked during the reservation',
+    'Seu nó não tem registro de que o ponto de recarga funcionava durante a reserva',
+  ],
+  'notDue.OUTAGE': [
+    'Your node or the charging station was offline during the reservation',
+    'Seu nó ou a estação de recarga ficou offline durante a reserva',
+  ],
+  'notDue.UNUSABLE': [
+    'The charge point was out of order or occupied',
+    'O ponto de recarga estava fora de serviço ou ocupado',
+  ],
+  'notDue.MOVED': [
+    'The reservation was moved to another charge point at short notice',
+    'A reserva foi transferida para outro ponto de recarga em cima da hora',
+  ],
+  'notDue.CAME': [
+    'A session at this location shows that the driver probably came',
+    'Uma recarga neste local indica que o motorista provavelmente compareceu',
+  ],
+  'notDue.REPLACED': [
+    'The driver rescheduled the stop, and kept the new reservation',
+    'O motorista remarcou a parada e manteve a nova reserva',
+  ],
   price: ['Price', 'Preço'],
   'price.adjustment': [
     'Taxes, price limits and rounding',
