@@ -92,16 +92,16 @@ public class MoneyTests
 
         Assert.Equal(330, (await FindFeeAsync(stored, "open"))!["amount"].Number("amount"));
 
-        // The stored check finds a second fee that staff must lower. The health check reports
-        // these only after ten minutes.
+        // The stored check disproves an earlier fee. The others count as checked.
         string file = Path.Combine(stored.Cpo.Data, "node.db");
-        await Eventually.UntilAsync(() => CountRows(file, "cpo_fees") == 2
-            && CountRows(file, "cpo_no_shows") == stored.Facts["fees"]!.AsObject().Count
-            && CountRows(file, "cpo_no_shows WHERE is_open") == 0);
+        string settled = $"cpo_no_shows WHERE id = '{stored.Facts["fees"].Text("settled")}'";
+        await Eventually.UntilAsync(() =>
+            CountRows(file, settled) == 1 && CountRows(file, "cpo_no_shows WHERE is_open") == 0);
         (string Name, string? Reason)[] expected =
         [
-            ("settled", null), ("lowered", null), ("open", null), ("partly-credited", null),
-            ("unchecked", "CAME"), ("undecided", "OUTAGE"), ("backend-tomorrow", "OUTAGE"),
+            ("settled", null), ("lowered", null), ("open", null), ("disputed", null),
+            ("partly-credited", null), ("unchecked", "CAME"), ("undecided", "OUTAGE"),
+            ("station-tomorrow", "OUTAGE"), ("backend-tomorrow", "OUTAGE"),
         ];
         foreach ((string name, string? reason) in expected)
         {
@@ -109,6 +109,9 @@ public class MoneyTests
                 stored.Cpo, $"session-history/detail?id={stored.Facts["fees"].Text(name)}");
             Assert.Equal((name, reason), (name, detail.Text("creditReason")));
         }
+
+        // Staff must lower the two that have left the ledger.
+        await Eventually.UntilAsync(() => CountRows(file, "cpo_fees") == 2);
     }
 
     [Theory]
