@@ -43,8 +43,6 @@ public sealed class NodeStore : IDisposable
     /// <summary>What a restore has suspended.</summary>
     public RestoreHolds Holds { get; }
 
-    public LostTimes LostTimes => new(Database);
-
     public DataGaps Gaps { get; }
 
     /// <summary>Snapshots of the state, beside the chain.</summary>

@@ -6,6 +6,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
 using Tomada.Node.Devices;
+using Tomada.Node.Devices.Rows;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Ocpi;
@@ -234,6 +235,7 @@ internal sealed class BusinessServices : IAsyncDisposable
                 ? session => Emsp.Outside.MayBeInvoiced(session, gap.UntilMs)
                 : null,
             FindBalance = leg => Credits.FindBalance(ReadHistory(), leg),
+            FindWatch = fee => Store.Read(db => WatchRows.Find(db, fee)),
             FindOwed = session => OwnPayers.FindOwed(Emsp, session),
             Unlock = new GatewayUnlock(Store.DataDirectory).UnlockAsync,
         };
@@ -249,7 +251,6 @@ internal sealed class BusinessServices : IAsyncDisposable
         }
 
         Cpo.AddWorkers(Tasks, RestoredAt);
-        Cpo.CreditLostFees(Tasks, Store.LostTimes);
         Health.Add(Cpo.InReview.CheckHealth);
         Health.Add(Cpo.Fees.CheckHealth);
     }
