@@ -12,13 +12,17 @@ services:
       - --public-url=https://${PUBLIC_HOST:?Set PUBLIC_HOST to the DNS name of this server}
       - --control=127.0.0.1:8081
       - --interface=none
+      - --backup-dir=/backups
     network_mode: host
     init: true
     restart: unless-stopped
     stop_grace_period: 2m
     read_only: true
     tmpfs: [/tmp]
-    volumes: [data:/data]
+    volumes:
+      - data:/data
+      # Set BACKUP_DIR to a directory on another disk that the user 1654 owns.
+      - ${BACKUP_DIR:-backups}:/backups
 
   caddy:
     image: caddy:2
@@ -31,4 +35,5 @@ services:
 
 volumes:
   data:
+  backups:
   certificates:

@@ -4,11 +4,11 @@
 set -euo pipefail
 arch=$1 file=$2
 
-# In this hook, $1 is the layer's root. A volume mounted at /data inherits the owner set here.
+# In this hook, $1 is the layer's root. A volume at /data or /backups gets the owner set here.
 # shellcheck disable=SC2016
 add='cd "$1"
 cat usr/share/ca-certificates/mozilla/*.crt > etc/ssl/certs/ca-certificates.crt
-install -d -m 700 -o 1654 -g 1654 data'
+install -d -m 700 -o 1654 -g 1654 data backups'
 
 mmdebstrap --quiet --variant=extract --architectures="$arch" \
   --include=base-files,ca-certificates,libc6,libssl3t64 \

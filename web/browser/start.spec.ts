@@ -1,8 +1,10 @@
 // Two new companies go from one command each to an agreement, a retail charge and a closed month.
+// A third loses its disk, and is restored.
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { Charger } from './charger';
 import { ask, setClockFactor } from './control';
 import type { Company } from './network';
 import { newNode, type NodeProcess } from './node';
@@ -19,6 +21,8 @@ const card = '04C1C2C3';
 const button = (page: Page, name: string) =>
   page.getByRole('main').getByRole('button', { name, exact: true });
 const open = (page: Page, hash: string) => page.evaluate((to) => (location.hash = to), hash);
+const setting = (page: Page, name: string) =>
+  page.locator(`dt:text-is("${name}") + dd code`).innerText();
 const checklist = (page: Page) => page.getByRole('heading', { name: 'Get ready for your first charge' });
 
 /** Opens the dialog of an action, checks its text, and confirms it. */
@@ -30,12 +34,10 @@ async function act(page: Page, name: string, text: RegExp): Promise<void> {
   await expect(dialog).toHaveCount(0);
 }
 
-async function saveBackup(page: Page, name: string): Promise<void> {
-  const link = page.getByRole('link', { name: 'Download backup' });
-  await expect(link).toBeVisible();
-  const [download] = await Promise.all([page.waitForEvent('download'), link.click()]);
-  expect(download.suggestedFilename()).toBe(name);
+async function savePassphrase(page: Page): Promise<string> {
+  await page.getByLabel('I have saved the passphrase').check();
   await expect(page.getByRole('link', { name: 'Activate account' })).toBeVisible();
+  return setting(page, 'Passphrase');
 }
 
 async function activateAccount(page: Page): Promise<void> {
@@ -68,7 +70,7 @@ async function createNetwork(page: Page, link: string): Promise<void> {
   await expect(page.getByLabel('Main currency')).toHaveValue('BRL');
   await expect(page.getByLabel('Time zone')).toHaveValue('America/Bahia');
   await button(page, 'Create company').click();
-  await saveBackup(page, 'br-aaa.backup');
+  await savePassphrase(page);
   await glance(page, 'the end of the set-up');
   await activateAccount(page);
   await expect(checklist(page)).toBeVisible();
@@ -96,7 +98,7 @@ async function joinNetwork(page: Page, member: Page, link: string, data: string)
   await glance(page, 'a wrong invitation code');
   await page.getByRole('textbox', { name: /^Invitation code/ }).fill(code);
   await button(page, 'Create company and ask to join').click();
-  await saveBackup(page, 'br-bbb.backup');
+  await savePassphrase(page);
   await page.getByRole('link', { name: 'Not now' }).click();
   await expect(page.getByRole('heading', { name: 'Waiting for approval' })).toBeVisible();
   const key = await page.getByRole('main').locator('code').innerText();
@@ -213,6 +215,101 @@ test('two new companies get from one command each to a closed month', async ({
   } finally {
     await Promise.allSettled([page.goto('about:blank'), partner.context().close()]);
     await Promise.all([first.kill(), second.kill()]);
+    await rm(folder, { recursive: true });
+  }
+});
+
+/** Follows the dashboard's checklist. Returns a function that connects the charging station. */
+async function prepareCharge(page: Page): Promise<() => Promise<Charger>> {
+  await page.getByRole('link', { name: 'Add location', exact: true }).first().click();
+  await page.getByLabel(/^Name/).fill('Posto');
+  await page.getByLabel('Street address').fill('BR-324, km 12');
+  await page.getByLabel('City', { exact: true }).fill('Salvador');
+  await page.getByLabel(/^Coordinates/).fill('-12.9, -38.4');
+  await button(page, 'Save location').click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Posto');
+  await open(page, '#/tariffs/new');
+  await page.getByLabel(/^Name/).fill('Padrão');
+  await page.getByLabel('Energy (BRL per kWh)').fill('20');
+  await button(page, 'Publish tariff').click();
+  await expect(page.getByRole('row', { name: /padrao/ })).toBeVisible();
+  await open(page, '#/');
+  await page.getByRole('link', { name: 'Add charging station', exact: true }).first().click();
+  await page.getByLabel('OCPP identity').fill('ALP-0012');
+  await button(page, 'Add charging station').click();
+  const [url, password] = [await setting(page, 'Server URL'), await setting(page, 'Password')];
+  await page.getByText('Try it without hardware').click();
+  await expect(page.getByText(`echo ${password} | tomada ocpp simulate`)).toBeVisible();
+  await glance(page, 'the commands of a simulated charge');
+  return () => Charger.connect(url, 'ALP-0012', password);
+}
+
+/** Sells 0.1 kWh for R$2.00, and waits until the dashboard has the new revenue. */
+async function sell(page: Page, charger: Charger, revenue: string): Promise<void> {
+  try {
+    await expect.poll(() => charger.authorize(card)).toBe('Accepted');
+    await charger.charge(card, 100);
+    await open(page, '#/');
+    await expect(page.getByRole('link', { name: `Revenue ${revenue}` })).toBeVisible();
+  } finally {
+    charger.close();
+  }
+}
+
+test('a company that follows the server guide survives the loss of its disk', async ({
+  page, complaints,
+}) => {
+  const folder = await mkdtemp(join(tmpdir(), 'tomada-start-'));
+  const node = await newNode(folder, 'aratu');
+  const { company } = node;
+  const start = () =>
+    node.startWithLink('--public-url', company.address, '--backup-dir', join(folder, 'backups'));
+  try {
+    await page.goto(await start());
+    await page.getByLabel('Company name').fill('Aratu');
+    await page.getByLabel('Company ID').fill('br-aaa');
+    await page.getByLabel('Your username').fill('ana');
+    await page.getByLabel('Network name').fill('Nordeste');
+    await button(page, 'Create company').click();
+    const passphrase = await savePassphrase(page);
+    await activateAccount(page);
+    await expect(page.getByText('Move your backups to another disk')).toBeVisible();
+    await expect.poll(() => readdir(join(folder, 'backups'))).toContainEqual(expect.stringMatching(/\.backup$/));
+    const connect = await prepareCharge(page);
+    const { id: driver } = await ask(company, '/drivers', { name: 'Bia' }) as { id: string };
+    await ask(company, '/cards', { id: card, driver });
+    await sell(page, await connect(), 'R$2.00');
+
+    const soldAtMs = Date.now();
+    await expect.poll(async () =>
+      Date.parse((await ask(company, '/shipping') as { shippedUntil: string }).shippedUntil))
+      .toBeGreaterThan(soldAtMs);
+    await page.goto('about:blank');
+    await node.kill();
+    await rm(company.data, { recursive: true });
+
+    await page.goto(await start());
+    await page.getByRole('radio', { name: /^Restore a company/ }).check();
+    await page.getByLabel('Passphrase').fill(`${passphrase}x`);
+    await button(page, 'Check backups').click();
+    await expect(page.getByRole('alert')).toContainText('opens no backup');
+    await page.getByLabel('Passphrase').fill(passphrase);
+    await button(page, 'Check backups').click();
+    await expect(page.getByRole('heading', { name: 'Aratu can be restored' })).toBeVisible();
+    expect(await readdir(company.data)).toEqual([]);
+    await glance(page, 'the plan of a restore');
+    await button(page, 'Restore company').click();
+    await page.getByRole('link', { name: 'Open dashboard' }).click();
+    await expect(page.getByRole('link', { name: 'Revenue R$2.00' })).toBeVisible();
+
+    await expect.poll(() => ask(company, '/network/recovery')).toMatchObject({ paused: false });
+    await sell(page, await connect(), 'R$4.00');
+    const network = await (await fetch(`${company.address}/v1/network`)).text();
+    expect(network.match(/RESUME|BREAK/g)).toEqual(['RESUME']);
+    expect(complaints.splice(0).filter((each) => !each.startsWith('Failed to load'))).toEqual([]);
+  } finally {
+    await page.goto('about:blank');
+    await node.kill();
     await rm(folder, { recursive: true });
   }
 });

@@ -76,12 +76,14 @@ postgres:
   authoritySecret: {}
 
 backup:
+  # An existing PersistentVolumeClaim on other storage than the node's. With a passphrase, the node
+  # ships its changes there every second, and writes a backup every day.
+  claim: ""
+  passphraseSecret: {}
+  # Whether a CronJob writes the backups instead. The node then ships nothing.
   enabled: false
   schedule: "0 3 * * *"
   keep: 7
-  # An existing PersistentVolumeClaim on other storage than the node's.
-  claim: ""
-  passphraseSecret: {}
   deadlineSeconds: 21600
   resources:
     requests: { cpu: 100m, memory: 512Mi }

@@ -45,7 +45,10 @@ public sealed record RemoveChargerRequest(string Charger);
 /// <param name="Name">The user name, which is the charging station's identity.</param>
 /// <param name="Password">The new password, which is returned only once. Null if the charging
 /// station has no password or keeps its current one.</param>
-public sealed record ChargerAccessAnswer(string Address, string Name, string? Password);
+/// <param name="DataDirectory">The node's data directory, for the commands that simulate the
+/// charging station.</param>
+public sealed record ChargerAccessAnswer(
+    string Address, string Name, string? Password, string? DataDirectory = null);
 
 /// <summary>The OCPP charging station that was removed.</summary>
 /// <param name="Charger">Its identity, as it was spelled when it was added.</param>

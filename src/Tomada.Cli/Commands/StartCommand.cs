@@ -1,4 +1,6 @@
 using System.CommandLine;
+using Tomada.Api.Control;
+using Tomada.Cli.Commands.Recovery;
 using Tomada.Common;
 using Tomada.Node.Hosting;
 using Tomada.Node.Hosting.Setup;
@@ -10,11 +12,11 @@ internal static class StartCommand
 {
     private const string Help =
         """
-        Set up a new company in the browser, and run its node.
+        Set up or restore a company in the browser, and run its node.
 
         With a new data directory, the command prints a link and opens it if there is a browser.
-        There you name the company, and create a network or accept an invitation. The node then
-        runs until you press Ctrl-C. Anyone who has the link can do the set-up.
+        There you create a company, or restore one from its backup directory. The node then runs
+        until you press Ctrl-C. Anyone who has the link can do the set-up.
 
         With an existing data directory, it runs the node and prints a sign-in link for the staff
         app. The other options apply only to the set-up. In a service, use 'tomada node'.
@@ -23,11 +25,19 @@ internal static class StartCommand
         """;
 
     private static readonly TimeSpan s_pollPeriod = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_resumeTimeout = TimeSpan.FromMinutes(1);
+
+    private static readonly Option<DirectoryInfo?> s_backups = new("--backup-dir")
+    {
+        HelpName = "folder",
+        Description = "The backup directory that the set-up proposes. Default: the data directory's "
+            + "path, followed by -backups.",
+    };
 
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Command command = new("start", Help) { data };
+        Command command = new("start", Help) { data, s_backups };
         Array.ForEach(InitCommand.NodeOptions, command.Options.Add);
         command.SetAction((parsed, stop) =>
         {
@@ -41,10 +51,15 @@ internal static class StartCommand
     private static async Task RunAsync(ParseResult parsed, string directory, CancellationToken stop)
     {
         bool isNew = CompanySetup.IsNeeded(directory);
+        bool isRestored = false;
         if (isNew)
         {
-            await SetupServer.RunAsync(
-                InitCommand.PrepareSetup(parsed, directory), Announce, TimeProvider.System, stop);
+            SetupOptions options = InitCommand.PrepareSetup(parsed, directory);
+            options = options with
+            {
+                BackupDirectory = parsed.GetValue(s_backups)?.FullName ?? options.BackupDirectory,
+            };
+            isRestored = await SetupServer.RunAsync(options, Announce, TimeProvider.System, stop);
         }
         else if (InitCommand.NodeOptions.Any(each => parsed.GetResult(each) is { Implicit: false }))
         {
@@ -55,12 +70,51 @@ internal static class StartCommand
 
         Task node = Task.Run(() => NodeHost.RunAsync(directory, stop), CancellationToken.None);
         // After a set-up, the browser is already open.
-        if (await PrintLinkAsync(directory, node, stop) is { } link && !isNew)
+        await OnceStartedAsync(node, async () =>
         {
-            OpenCommand.Show(link);
+            string link = await OpenCommand.PrintLinkAsync(directory, [], stop);
+            if (!isNew)
+            {
+                OpenCommand.Show(link);
+            }
+
+            return true;
+        });
+        if (isRestored)
+        {
+            await OnceStartedAsync(node, () => TryResumeAsync(directory, stop));
         }
 
         await node;
+    }
+
+    /// <summary>Resumes the ledger of a restored sole member, but never signs a break.</summary>
+    private static async Task<bool> TryResumeAsync(string directory, CancellationToken stop)
+    {
+        using ControlClient control = ControlClient.Open(directory);
+        RecoveryClient node = new(control);
+        if (!(await node.GetAsync(stop)).Paused)
+        {
+            return true;
+        }
+
+        // Shipping begins after a wait in which members that the copy lacks can connect.
+        if (await control.ShippingAsync(stop) is { ShippedUntil: null, Failure: null })
+        {
+            return false;
+        }
+
+        try
+        {
+            await new RecoveryDialog(node, isConfirmed: true, s_resumeTimeout).RunAsync(new(), stop);
+        }
+        catch (UserException rejected)
+        {
+            await Console.Error.WriteLineAsync(
+                $"tomada: The ledger waits for 'tomada network recover'. {rejected.Message}");
+        }
+
+        return true;
     }
 
     private static void Announce(string link)
@@ -76,23 +130,22 @@ internal static class StartCommand
         OpenCommand.Show(link);
     }
 
-    /// <summary>Prints a sign-in link once the node listens. Returns null if it ends first.
-    /// </summary>
-    private static async Task<string?> PrintLinkAsync(
-        string directory, Task node, CancellationToken stop)
+    /// <summary>Repeats a step until it succeeds, or until the node ends.</summary>
+    private static async Task OnceStartedAsync(Task node, Func<Task<bool>> step)
     {
         while (await Task.WhenAny(node, Task.Delay(s_pollPeriod, CancellationToken.None)) != node)
         {
             try
             {
-                return await OpenCommand.PrintLinkAsync(directory, [], stop);
+                if (await step())
+                {
+                    return;
+                }
             }
             catch (Exception early) when (early is UserException or OperationCanceledException)
             {
                 // The node is still starting, or it is stopping.
             }
         }
-
-        return null;
     }
 }

@@ -44,7 +44,8 @@ internal static class SimulateChargers
         };
         Option<FileInfo?> password = new("--password-file")
         {
-            Description = "A file with the password of --station. Default: no password.",
+            Description = "A file with the password of --station, or - for standard input. "
+                + "Default: no password.",
         };
         Command command = new("simulate", Help) { config, gateway, cables, station, password };
         command.SetAction((parsed, stop) =>
@@ -63,7 +64,9 @@ internal static class SimulateChargers
     {
         try
         {
-            return file is null ? null : File.ReadAllText(file.FullName).TrimEnd('\r', '\n');
+            return file is null ? null
+                : $"{file}" == "-" ? Console.ReadLine()
+                : File.ReadAllText(file.FullName).TrimEnd('\r', '\n');
         }
         catch (Exception failure) when (Files.IsFailure(failure))
         {

@@ -86,7 +86,9 @@ internal sealed class ChargerAdmission(
             File.Delete(Path.Combine(FolderOf(station), ChargerPassword.ChangeFileName));
         }
 
-        return new(Address.UrlOf(config, charger), id, request.Password is null ? password : null);
+        return new(
+            Address.UrlOf(config, charger), id, request.Password is null ? password : null,
+            Path.GetFullPath(dataDirectory));
     }
 
     /// <summary>

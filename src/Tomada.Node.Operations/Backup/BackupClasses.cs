@@ -47,6 +47,7 @@ public static class BackupClasses
         ("standby.json", BackupClass.Excluded),
         ("standby.events", BackupClass.Excluded),
         ("last-backup.json", BackupClass.Excluded),
+        (DailyBackup.FileName, BackupClass.Excluded),
         ("ocpp/local-list.json", BackupClass.Excluded),
         ("revisions/*", BackupClass.Excluded),
         ("ocpp/revisions/*", BackupClass.Excluded),

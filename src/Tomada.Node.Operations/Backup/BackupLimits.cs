@@ -1,3 +1,5 @@
+using Tomada.Common;
+
 namespace Tomada.Node.Backup;
 
 /// <summary>Limits of <c>tomada backup</c> and <c>tomada restore</c>.</summary>
@@ -77,6 +79,15 @@ public static class BackupLimits
 
     /// <summary>The highest scrypt work factor that is read. It needs 1 GiB of memory.</summary>
     public const int WorkFactorMax = 20;
+
+    /// <summary>How many of its own backups a node keeps.</summary>
+    public const int DailyKeep = 7;
+
+    /// <summary>The longest time between two of a node's own backups.</summary>
+    public static readonly TimeSpan DailyPeriod = TimeSpan.FromHours(24);
+
+    /// <summary>The pauses after one of those backups has failed.</summary>
+    public static readonly Backoff Retry = new(TimeSpan.FromSeconds(10), TimeSpan.FromHours(1));
 
     /// <summary>The default of <c>backup.maxAge</c>: one day, and two hours for delays.</summary>
     public static readonly TimeSpan UsualMaxAge = TimeSpan.FromHours(26);

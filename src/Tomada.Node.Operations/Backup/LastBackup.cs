@@ -23,6 +23,10 @@ internal sealed class LastBackup(string dataDirectory, TimeSpan maxAge, TimeProv
     /// <summary>The age of the backup that the last check found; null if it found none.</summary>
     public TimeSpan? Age => _age?.Invoke();
 
+    /// <summary>Reads when the directory got its identity key.</summary>
+    public DateTimeOffset CreatedAt =>
+        File.GetLastWriteTimeUtc(Path.Combine(dataDirectory, "keys", "identity.seed"));
+
     /// <summary>The result of the last check. Reading it never touches the disk.</summary>
     public IEnumerable<HealthFinding> Findings => _findings;
 
@@ -37,14 +41,11 @@ internal sealed class LastBackup(string dataDirectory, TimeSpan maxAge, TimeProv
     {
         DateTimeOffset? last = ReadTime();
         _age = last is { } made ? () => wall.GetUtcNow() - made : null;
-        // Without a backup, the age counts from the creation of the directory's keys.
-        DateTimeOffset since = last
-            ?? new FileInfo(Path.Combine(dataDirectory, "keys", "identity.seed")).LastWriteTimeUtc;
         string problem = last is { } time
             ? $"The newest backup is from {Display.Time(time)}, more than "
                 + $"{BackupAge.Write(maxAge)} ago."
             : "This data directory has never been backed up.";
-        _findings = wall.GetUtcNow() - since > maxAge
+        _findings = wall.GetUtcNow() - (last ?? CreatedAt) > maxAge
             ? [new(HealthCodes.BackupOld, "", $"{problem} Run 'tomada backup', and schedule it.")]
             : [];
     }

@@ -23,6 +23,7 @@ public static class HealthCodes
     public const string PaymentDue = "payment-due";
     public const string CreditLimit = "credit-limit";
     public const string BackupOld = "backup-old";
+    public const string SingleDisk = "single-disk";
     public const string LastFullLog = "last-full-log";
     public const string ShippingBehind = "shipping-behind";
     public const string EventsDiverged = "events-diverged";
@@ -125,6 +126,7 @@ public static class HealthCodes
         new(PlanExcludes, HealthSeverity.Notice),
         new(SettlementRulesMissing, HealthSeverity.Notice),
         new(AuditBecomingPublic, HealthSeverity.Notice),
+        new(SingleDisk, HealthSeverity.Notice),
     ];
 }
 

@@ -7,11 +7,15 @@ namespace Tomada.Node.Configuration;
 /// 90m, 26h or 8d. Use "off" if another tool makes the backups. Default: 26h.</param>
 /// <param name="ShipTo">An existing directory on another disk or machine, to which the node ships
 /// its local events every second. Default: none.</param>
-public sealed record BackupConfig(TimeSpan? MaxAge = null, string? ShipTo = null)
+/// <param name="PassphraseFile">A file with a passphrase. With it, the node also writes its daily
+/// backups to shipTo. A relative path starts in the data directory. Default: none.</param>
+public sealed record BackupConfig(
+    TimeSpan? MaxAge = null, string? ShipTo = null, string? PassphraseFile = null)
 {
-    private const int PathMax = 1000;
+    internal const int PathMax = 1000;
 
     public static Codec<BackupConfig> Codec { get; } = RecordCodec<BackupConfig>.Part()
         .OptionalValue(1, "maxAge", x => x.MaxAge, BackupAge.Codec)
-        .Optional(2, "shipTo", x => x.ShipTo, Codecs.Text(1, PathMax));
+        .Optional(2, "shipTo", x => x.ShipTo, Codecs.Text(1, PathMax))
+        .Optional(3, "passphraseFile", x => x.PassphraseFile, Codecs.Text(1, PathMax));
 }

@@ -179,7 +179,7 @@ public static class NodeHost
         .AddStarted(all => DevicesOf(all.GetRequiredService<DeviceHandlers>()))
         .AddFeature<EvidenceFeature>()
         .AddFeature<JudgeFeature>()
-        .AddFeature<BackupAgeFeature, LastBackup>()
+        .AddFeature<BackupFeature, LastBackup>()
         .Add(NotificationFeature.Register)
         .AddFeature<PostgresFeature>()
         .AddFeature<PruningFeature>()

@@ -4556,6 +4556,8 @@ export interface components {
             name: string;
             /** @description The new password, which is returned only once. Null if the charging station has no password or keeps its current one. */
             password: null | string;
+            /** @description The node's data directory, for the commands that simulate the charging station. */
+            dataDirectory: null | string;
         };
         /** @description The availability of an OCPP charging station or one of its connectors. */
         ChargerAvailabilityRequest: {

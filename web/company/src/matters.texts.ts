@@ -154,6 +154,14 @@ export const t = texts({
     'Uma admissão está parada porque seu nó e {company} não se conectam. Um dos dois precisa de '
     + 'endereço público',
   ],
+  'do.moveBackups': [
+    'Move your backups to another disk. They would be lost together with your data',
+    'Mova seus backups para outro disco. Eles seriam perdidos junto com seus dados',
+  ],
+  'do.shipChanges': [
+    'Set up continuous backups. A lost disk would lose all changes since the last backup',
+    'Configure o backup contínuo. Se o disco falhar, tudo o que mudou desde o último backup será perdido',
+  ],
   'do.askToConnect': [
     'An admission waits. Ask {company} to check its connection to the new company',
     'Uma admissão está parada. Peça a {company} que verifique a conexão com a nova empresa',

@@ -62,6 +62,11 @@ securityContext:
   emptyDir: {}
 {{- end }}
 
+{{/* Not empty if the node itself writes to the backup claim. */}}
+{{- define "tomada.ships" -}}
+{{- with .Values.backup }}{{ if and .claim .passphraseSecret (not .enabled) }}true{{ end }}{{ end }}
+{{- end }}
+
 {{/* The volumes of a Job that works on the node's data. */}}
 {{- define "tomada.jobVolumes" -}}
 - name: data
@@ -121,6 +126,9 @@ tomada.json from another machine.
 {{- with ($v.ingress).host }}
 {{- $_ := set $all "page" (printf "https://%s" .) }}
 {{- $_ := set $all "onePort" true }}
+{{- end }}
+{{- if include "tomada.ships" . }}
+{{- $_ := set $all "backup" (dict "shipTo" "/backups" "passphraseFile" "/secrets/backup-passphrase") }}
 {{- end }}
 {{- with $v.externalBroker }}
 {{- if .address }}

@@ -31,11 +31,20 @@ spec:
           # /readyz would take the node out of its Services whenever other members fail.
           {{- include "tomada.probes" "/activez" | nindent 10 }}
           resources: {{ toJson .Values.resources }}
-          volumeMounts: {{- include "tomada.mounts" . | nindent 12 }}
+          volumeMounts:
+            {{- include "tomada.mounts" . | nindent 12 }}
+            {{- if include "tomada.ships" . }}
+            - { name: backups, mountPath: /backups }
+            {{- end }}
       {{- $files := dict "broker-password" .Values.externalBroker.passwordSecret }}
       {{- $_ := set $files "broker-ca.pem" .Values.externalBroker.authoritySecret }}
       {{- $_ := set $files "postgres-password" .Values.postgres.passwordSecret }}
       {{- $_ := set $files "postgres-ca.pem" .Values.postgres.authoritySecret }}
       {{- $_ := set $files "backup-passphrase" .Values.backup.passphraseSecret }}
-      volumes: {{- include "tomada.volumes" $files | nindent 8 }}
+      volumes:
+        {{- include "tomada.volumes" $files | nindent 8 }}
+        {{- if include "tomada.ships" . }}
+        - name: backups
+          persistentVolumeClaim: { claimName: {{ quote .Values.backup.claim }} }
+        {{- end }}
   volumeClaimTemplates: {{- include "tomada.claim" (list . .Values.persistence.size) | nindent 4 }}

@@ -37,7 +37,8 @@ internal sealed class RecoverDataCommand : Command
     private readonly Option<string[]> _backups = new("--backup")
     {
         HelpName = "path",
-        Description = "A backup, or a folder of backups. Repeat it for several. Default: none.",
+        Description = "A backup, or a folder of backups and shipped events. Repeat it for "
+            + "several. Default: none.",
     };
 
     private readonly Option<FileInfo?> _passphrase = BackupConsole.Passphrase();

@@ -15,6 +15,7 @@ internal sealed partial class EventShipper(
     private readonly LoopWait _wait = new();
     private volatile Progress _progress = new(null, wall.GetTimestamp());
     private volatile string? _failure;
+    private volatile bool _sharesDisk;
     private volatile IReadOnlyList<string> _diverged = [];
 
     /// <summary>The target.</summary>
@@ -43,6 +44,15 @@ internal sealed partial class EventShipper(
                 + (Failure ?? "The directory is slow or does not respond. Check its mount."))]
         : [];
 
+    public IEnumerable<HealthFinding> CheckDisk() => _sharesDisk
+        ? [new(
+            HealthCodes.SingleDisk,
+            "",
+            $"{directory} is on the same disk as the data, so both would be lost together. Mount "
+                + "another disk or a network share there.")
+            { Duty = new("moveBackups", "settings/health") }]
+        : [];
+
     public IEnumerable<HealthFinding> CheckDiverged() => _diverged is [var folder, ..] all
         ? [new(
             HealthCodes.EventsDiverged,
@@ -55,15 +65,7 @@ internal sealed partial class EventShipper(
     /// <summary>Ships until it is stopped, and then once more.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
-        Task work = Task.Factory.StartNew(
-            () => Run(stop), CancellationToken.None, TaskCreationOptions.LongRunning,
-            TaskScheduler.Default);
-        await work.WaitAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        try
-        {
-            await work.WaitAsync(ShippingLimits.StopTimeout, CancellationToken.None);
-        }
-        catch (TimeoutException)
+        if (!await OwnThread.RunAsync(() => Run(stop), stop))
         {
             LogUnfinished(logger, directory);
         }
@@ -82,6 +84,7 @@ internal sealed partial class EventShipper(
             }
 
             (_progress, _failure, _diverged) = (new(until, begun), null, shipment.Diverged);
+            _sharesDisk = shipment.SharesDisk;
             return ShippingLimits.Period;
         }
         catch (Exception failure) when (Files.IsFailure(failure) || failure is SqliteException)

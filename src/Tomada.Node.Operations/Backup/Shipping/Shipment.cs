@@ -35,6 +35,9 @@ internal sealed class Shipment(
     /// <summary>The other generations that have changes that this node lacks.</summary>
     public IReadOnlyList<string> Diverged { get; private set; } = [];
 
+    /// <summary>Whether the target is on the data's file system. It can hang.</summary>
+    public bool SharesDisk => Disks.AreSame(dataDirectory, directory);
+
     private EventKey Key => _key ??= EventKey.Load(dataDirectory);
 
     private EventTarget Target => new(directory, Key);

@@ -96,22 +96,23 @@ internal sealed class CopySurvey(
     {
         string? named = request.Events
             ?? Holders.Select(each => each.Config.Backup?.ShipTo).OfType<string>().FirstOrDefault();
-        if (named is null)
-        {
-            return;
-        }
+        string? place = named is null
+            ? null
+            : Path.TrimEndingDirectorySeparator(Path.GetFullPath(named, request.Directory));
+
+        // On a new machine, the directory of backups and events can have another path.
+        string?[] places =
+            [place, .. request.Events is null ? request.Backups.Where(Directory.Exists) : []];
 
         // After a key replacement, each key reads only some of the generations.
-        string place =
-            Path.TrimEndingDirectorySeparator(Path.GetFullPath(named, request.Directory));
         DataCopy[] found =
         [
             .. Holders.Where(each => each.Key is not null).DistinctBy(each => each.Key)
-                .SelectMany(holder => ListEvents(place, holder))
+                .SelectMany(holder => places.OfType<string>().SelectMany(x => ListEvents(x, holder)))
                 .OrderBy(each => (each.History is null, each.Key is null))
                 .DistinctBy(each => each.Source),
         ];
-        Copies.AddRange(found is []
+        Copies.AddRange(found is [] && place is not null
             ? [new(CopyKind.Events, place, null, Problem: "It has no events of this node.")]
             : found);
     }
@@ -192,8 +193,8 @@ internal sealed class CopySurvey(
             if (kinship == Kinship.Foreign)
             {
                 throw UserException.Configuration(
-                    $"The backups belong to {node.Lineage} and to {holder.Lineage}. Name only the "
-                    + "files of one node with --backup.");
+                    $"The backups belong to {node.Lineage} and to {holder.Lineage}. Move each "
+                    + "company's files to a directory of its own.");
             }
 
             if (kinship != Kinship.Namesake)

@@ -27,6 +27,12 @@ public sealed class DirectoryRecovery(
     private CopySurvey? _copies;
     private DataFacts? _facts;
 
+    /// <summary>Whether the plan has found another node of the company running.</summary>
+    internal bool IsOriginalRunning => _facts?.Original == Original.Running;
+
+    /// <summary>The most current settings that the plan has found.</summary>
+    internal NodeConfig? Config => _copies?.Holders.FirstOrDefault()?.Config;
+
     /// <summary>Inspects everything, and changes nothing.</summary>
     /// <param name="readHealth">Asks the directory's node, if it is running.</param>
     /// <param name="stop">Cancels the inspection.</param>

@@ -21,6 +21,10 @@ public sealed record SetupOptions(
 {
     /// <summary>Whether http.listen stays, even if the form has a public URL.</summary>
     public bool HasFixedHttp { get; init; }
+
+    /// <summary>The backup directory that the form proposes.</summary>
+    public string BackupDirectory { get; init; } =
+        $"{Path.TrimEndingDirectorySeparator(Directory)}-backups";
 }
 
 /// <summary>Checks a set-up form, and then creates the company's data directory.</summary>
@@ -54,6 +58,7 @@ public static class CompanySetup
             await TryInvitationAsync(options.Directory, config, invitation, wall, stop);
         }
 
+        string? backups = form.Backup ? SetupBackups.Prepare(form.BackupDirectory, options) : null;
         string directory = options.Directory;
         string[] before = Directory.GetFileSystemEntries(directory);
         bool hasWritten = false;
@@ -67,9 +72,14 @@ public static class CompanySetup
             }
 
             SetupResponse response = await InviteAsync();
-            return form.Backup
-                ? await FirstBackup.AddAsync(response, directory, invitation is null, wall, stop)
-                : response;
+            if (backups is null)
+            {
+                return response;
+            }
+
+            string passphrase = SetupBackups.CreatePassphrase();
+            SetupBackups.Protect(directory, backups, passphrase, same => same);
+            return response with { BackupDirectory = backups, Passphrase = passphrase };
         }
         catch (Exception failure) when (hasWritten || failure is not UserException)
         {
@@ -92,6 +102,23 @@ public static class CompanySetup
                     ? (await staff.Accounts.InviteAsync(name, StaffRoles.All, isReset: false)).Code
                     : null);
         }
+    }
+
+    /// <summary>Returns the plan of a restore, and a sign-in code once it is performed.</summary>
+    internal static async Task<SetupResponse> RestoreAsync(
+        SetupForm form, SetupOptions options, TimeProvider wall, ILogger logger,
+        CancellationToken stop)
+    {
+        SetupResponse response =
+            new(Restore: await SetupBackups.RestoreAsync(form, options, wall, stop));
+        if (form.Until is null)
+        {
+            return response;
+        }
+
+        await using StaffServices staff = new(options.Directory, options.Draft, wall, logger);
+        string code = (await staff.SignIns.CreateLinkAsync(StaffRoles.LinkDefault)).Code;
+        return response with { SignInCode = code };
     }
 
     /// <summary>Applies the variables, which can move the node's listeners.</summary>

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Tomada.Node.Hosting.Setup;
 
-/// <summary>The form of a new company. It has a network's name, or an invitation.</summary>
+/// <summary>The set-up form. A new company has a network's name, or an invitation.</summary>
 /// <param name="Secret">The secret of the set-up link.</param>
 /// <param name="Name">The company's display name.</param>
 /// <param name="Company">The company's ID.</param>
@@ -17,8 +17,13 @@ namespace Tomada.Node.Hosting.Setup;
 /// <param name="Url">The public URL. Empty means none, and null keeps the command line's.</param>
 /// <param name="SkipUrlTest">Whether to accept that URL without a test.</param>
 /// <param name="Administrator">The name of the first staff account; null for none.</param>
-/// <param name="Backup">Whether to return the first backup.</param>
+/// <param name="Backup">Whether the node protects the company with backups.</param>
 /// <param name="RestrictedAudit">Whether only members and auditors read a new ledger.</param>
+/// <param name="BackupDirectory">Where backups and events are; null for the command line's.</param>
+/// <param name="Passphrase">The passphrase of the backups to restore.</param>
+/// <param name="Use">The copy that the owner has chosen to restore.</param>
+/// <param name="Review">Whether the node ran for longer than the copy shows.</param>
+/// <param name="Until">The time of the plan to perform; null to return only the plan.</param>
 internal sealed record SetupForm(
     string Secret,
     string? Name = null,
@@ -35,7 +40,25 @@ internal sealed record SetupForm(
     bool SkipUrlTest = false,
     string? Administrator = null,
     bool Backup = false,
-    bool RestrictedAudit = false);
+    bool RestrictedAudit = false,
+    string? BackupDirectory = null,
+    string? Passphrase = null,
+    string? Use = null,
+    bool Review = false,
+    DateTimeOffset? Until = null);
+
+/// <summary>What a restore does, or the copies among which the owner must choose first.</summary>
+/// <param name="Name">The company's display name.</param>
+/// <param name="Until">Local changes after this time are lost.</param>
+/// <param name="Suspends">Whether devices, cards and staff must be confirmed.</param>
+/// <param name="Unused">The copies that may have further changes, which are lost.</param>
+/// <param name="Choices">The copies to choose from.</param>
+internal sealed record RestorePlan(
+    string? Name = null, DateTimeOffset? Until = null, bool Suspends = false,
+    string[]? Unused = null, RestoreChoice[]? Choices = null);
+
+/// <summary>A copy, and the time of its newest change if that is known.</summary>
+internal sealed record RestoreChoice(string Source, DateTimeOffset? Until);
 
 /// <summary>Why a form was rejected. The staff app has a text for each field and reason.</summary>
 internal sealed record SetupProblem(string Field, string Reason, params string[] Values);
@@ -45,11 +68,13 @@ internal sealed record SetupProblem(string Field, string Reason, params string[]
 /// <param name="Url">The public URL from the command line.</param>
 /// <param name="SignInCode">The code of a sign-in link.</param>
 /// <param name="InvitationCode">The code with which the administrator creates a passkey.</param>
-/// <param name="Backup">The encrypted backup file.</param>
-/// <param name="Passphrase">Its passphrase, which is stored nowhere.</param>
+/// <param name="BackupDirectory">The directory of the backups and events.</param>
+/// <param name="Passphrase">The passphrase of a new company's backups.</param>
+/// <param name="Restore">The plan of a restore.</param>
 internal sealed record SetupResponse(
     string? Address = null, string? Url = null, string? SignInCode = null,
-    string? InvitationCode = null, byte[]? Backup = null, string? Passphrase = null);
+    string? InvitationCode = null, string? BackupDirectory = null, string? Passphrase = null,
+    RestorePlan? Restore = null);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(SetupForm))]

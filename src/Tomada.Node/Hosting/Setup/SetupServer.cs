@@ -11,13 +11,13 @@ using Tomada.Node.Telemetry;
 namespace Tomada.Node.Hosting.Setup;
 
 /// <summary>
-/// Serves the staff app until its set-up form has created a company. It listens on the address of
-/// the control API, so the same page can then sign in to the node.
+/// Serves the staff app until its form has created or restored a company. It listens on the address
+/// of the control API, so the same page can then sign in to the node.
 /// </summary>
 public sealed class SetupServer
 {
     private readonly string _secret = StaffSecret.Create();
-    private readonly TaskCompletionSource _created =
+    private readonly TaskCompletionSource<bool> _created =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private readonly TimeProvider _wall;
@@ -33,7 +33,8 @@ public sealed class SetupServer
     /// <param name="announce">Receives the link, without which the form is rejected.</param>
     /// <param name="wall">The wall clock.</param>
     /// <param name="stop">Cancels the set-up.</param>
-    public static async Task RunAsync(
+    /// <returns>Whether the company was restored.</returns>
+    public static async Task<bool> RunAsync(
         SetupOptions options, Action<string> announce, TimeProvider wall, CancellationToken stop)
     {
         NodeConfig effective = CompanySetup.WithEnvironment(options.Draft);
@@ -47,7 +48,7 @@ public sealed class SetupServer
         announce($"{new Uri(PageAddress.Of(bound), StaffSite.Page)}#setup={server._secret}");
         try
         {
-            await server._created.Task.WaitAsync(stop);
+            return await server._created.Task.WaitAsync(stop);
         }
         finally
         {
@@ -98,7 +99,8 @@ public sealed class SetupServer
             SetupResponse response = (context.Request.Method, context.Request.Path.Value) switch
             {
                 ("POST", "/setup/form") => await DescribeAsync(context),
-                ("POST", "/setup/company") => await CreateAsync(context),
+                ("POST", "/setup/company") => await TakeAsync(context, CompanySetup.CreateAsync),
+                ("POST", "/setup/restore") => await TakeAsync(context, CompanySetup.RestoreAsync),
                 _ => throw NeedsLink(),
             };
             await context.Response.WriteAsJsonAsync(response, SetupJson.Default.SetupResponse);
@@ -124,10 +126,15 @@ public sealed class SetupServer
     private async Task<SetupResponse> DescribeAsync(HttpContext context)
     {
         await ReadAsync(context);
-        return new(_options.Draft.Advertise?.ToString(), _options.Draft.OnePortUrl?.ToString());
+        return new(
+            _options.Draft.Advertise?.ToString(), _options.Draft.OnePortUrl?.ToString(),
+            BackupDirectory: _options.BackupDirectory);
     }
 
-    private async Task<SetupResponse> CreateAsync(HttpContext context)
+    private async Task<SetupResponse> TakeAsync(
+        HttpContext context,
+        Func<SetupForm, SetupOptions, TimeProvider, ILogger, CancellationToken, Task<SetupResponse>>
+            step)
     {
         SetupForm form = await ReadAsync(context);
         if (Interlocked.Exchange(ref _isTaken, 1) == 1)
@@ -139,10 +146,14 @@ public sealed class SetupServer
 
         try
         {
-            SetupResponse response = await CompanySetup.CreateAsync(
-                form, _options, _wall, _logger, context.RequestAborted);
-            // The listener finishes this response before it stops.
-            _created.SetResult();
+            SetupResponse response =
+                await step(form, _options, _wall, _logger, context.RequestAborted);
+            if (response.SignInCode is not null)
+            {
+                // The listener finishes this response before it stops.
+                _created.SetResult(response.Restore is not null);
+            }
+
             return response;
         }
         catch (Exception failure)

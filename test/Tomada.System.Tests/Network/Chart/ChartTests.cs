@@ -67,6 +67,7 @@ public sealed class ChartTests
             await release.RunAndBackUpAsync();
             await release.UseOtherServersAsync();
             await release.RestoreAsync();
+            await release.ShipAsync();
         });
     }
 
@@ -170,6 +171,18 @@ public sealed class ChartTests
             await using OutsideProcess node = await pods.StartAsync(set);
             await pods.AwaitProbesAsync(set, node, s_probes);
             await RequireDeviceAsync(set);
+        }
+
+        /// <summary>Without the CronJob, the node itself writes to the claim.</summary>
+        public async Task ShipAsync()
+        {
+            Array.ForEach(Directory.GetFiles(pods.ClaimOf("backups")), File.Delete);
+            JsonNode set = await UpgradeAsync("backup.enabled=false");
+            await using OutsideProcess node = await pods.StartAsync(set);
+            await pods.AwaitProbesAsync(set, node, s_probes);
+            await Eventually.UntilAsync(
+                () => Directory.GetFiles(pods.ClaimOf("backups"), "*.backup") is not []);
+            await pods.PassAsync(set, "backup", "shipping", Data);
         }
 
         private async Task RequireDeviceAsync(JsonNode set) => Assert.Contains(

@@ -4,9 +4,11 @@ using Microsoft.Extensions.DependencyInjection;
 using Tomada.Cli.Commands;
 using Tomada.Node.Backup;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Hosting;
+using Tomada.Node.Hosting.DataRecovery;
 using Tomada.Node.Hosting.Setup;
 using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.Storage;
@@ -18,10 +20,12 @@ namespace Tomada.Node.Tests.Hosting;
 public sealed class CompanySetupTests : IDisposable
 {
     private readonly TempDirectory _data = new();
-    private readonly HttpClient _http = new();
+    private readonly TempDirectory _backups = new();
     private readonly JsonObject _form =
         new() { ["name"] = "Dendê", ["company"] = "br-ddd", ["network"] = "sul" };
 
+    private HttpClient _http = new();
+    private string _route = "/setup/company";
     private Task _server = Task.CompletedTask;
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -30,6 +34,7 @@ public sealed class CompanySetupTests : IDisposable
     {
         _http.Dispose();
         _data.Dispose();
+        _backups.Dispose();
     }
 
     [Fact]
@@ -77,6 +82,11 @@ public sealed class CompanySetupTests : IDisposable
         Assert.Equal("url elsewhere", await RejectAsync(("url", other)));
 
         _form["backup"] = true;
+        foreach (string path in (string[])["backups", _data.Path, Path.Combine(_data.Path, "in")])
+        {
+            Assert.Equal("backupDirectory invalid", await RejectAsync(("backupDirectory", path)));
+        }
+
         _form["restrictedAudit"] = true;
         JsonNode result = await PostAsync(
             HttpStatusCode.OK, ("url", $" HTTP://{http}/"), ("administrator", "ana"));
@@ -90,12 +100,74 @@ public sealed class CompanySetupTests : IDisposable
         Assert.Equal(StaffRoles.All.Names(), Assert.Single(await staff.Accounts.ListAsync()).Roles);
         Assert.Equal("ana", await staff.Database.ReadAsync(
             db => staff.Accounts.InvitedBy(db, (string)result["invitationCode"]!)));
-        string file = Path.Combine(_data.Path, "first");
-        await File.WriteAllBytesAsync(file, Convert.FromBase64String($"{result["backup"]}"), Stop);
+        string file = await AwaitBackupAsync(node);
+        Assert.Contains(
+            node.Services.GetRequiredService<HealthSources>().Read(),
+            each => each is { Code: HealthCodes.SingleDisk, Duty.Action: "moveBackups" });
         using ArchiveReader backup =
             new(file, Encoding.ASCII.GetBytes($"{result["passphrase"]}"), BackupSite.Silent);
         Assert.Equal(node.Ledger.State.Network, backup.Manifest.NetworkId);
         Assert.True(node.Ledger.State.Rules.RestrictedAudit);
+    }
+
+    [Fact]
+    public async Task A_restore_changes_nothing_until_its_plan_is_confirmed()
+    {
+        const string Any = "127.0.0.1:0";
+        string[] ports = ["--http", Any, "--peer", Any, "--mqtt", Any];
+        await StartAsync(Options(ports));
+        _form["backup"] = true;
+        string passphrase = $"{(await PostAsync(HttpStatusCode.OK))["passphrase"]}";
+        await _server;
+        using TempDirectory old = new();
+        Directory.Move(_data.Path, Path.Combine(old.Path, "data"));
+        await using InProcessNode original = new(Path.Combine(old.Path, "data"));
+        await original.StartAsync(Stop);
+        await AwaitBackupAsync(original);
+        await StartAsync(Options(ports));
+
+        Assert.Equal("backupDirectory taken", await RejectAsync(("name", "Dendê")));
+        _route = "/setup/restore";
+        Assert.Equal("passphrase wrong", await RejectAsync(("passphrase", "wrong")));
+        _form["passphrase"] = passphrase;
+        Assert.Equal("backupDirectory empty", await RejectAsync(("backupDirectory", old.Path)));
+
+        // The original has no known address, but it keeps shipping.
+        string early = await Eventually.UntilAsync(PlanAsync, each => each is not "");
+        await original.StopAsync();
+        Assert.Equal("backupDirectory running", await RejectAsync(("until", early)));
+
+        using (BackupSite other = new())
+        {
+            other.BackUp(Encoding.ASCII.GetBytes(passphrase));
+            File.Move(other.Archive, Path.Combine(_backups.Path, "other"));
+        }
+
+        JsonNode several = await PostAsync(HttpStatusCode.UnprocessableEntity);
+        Assert.Contains("a directory of its own", $"{several["detail"]}", StringComparison.Ordinal);
+        File.Delete(Path.Combine(_backups.Path, "other"));
+
+        // On a new server, the directory has another path.
+        string moved = Path.Combine(old.Path, "moved");
+        Directory.Move(_backups.Path, moved);
+        Directory.CreateDirectory(_backups.Path);
+        RecoverRequest request =
+            new(_data.Path) { Backups = [moved], Passphrase = Encoding.ASCII.GetBytes(passphrase) };
+        using (DirectoryRecovery command = new(request, BackupSite.Silent, TimeProvider.System))
+        {
+            RecoverPlan plan = await command.PlanAsync(() => throw new IOException(), Stop);
+            Assert.StartsWith(moved, Assert.Single(plan.Steps).Events, StringComparison.Ordinal);
+        }
+
+        _form["backupDirectory"] = moved;
+        string until = await PlanAsync();
+        Assert.Empty(Directory.GetFileSystemEntries(_data.Path));
+        NodeConfig config = await CreateAsync(("until", until));
+        Assert.Equal(("Dendê", moved), (config.Name, config.Backup!.ShipTo));
+
+        // For a moment after a backup, the events are older than it, and the page offers a choice.
+        async Task<string> PlanAsync() =>
+            $"{(await PostAsync(HttpStatusCode.OK))["restore"]!["until"]}";
     }
 
     [Theory]
@@ -186,7 +258,17 @@ public sealed class CompanySetupTests : IDisposable
         InProcessCommand.Parse(
             ["start", "--data", _data.Path, "--interface", "none", "--control", "127.0.0.1:0",
                 .. more]),
-        _data.Path);
+        _data.Path) with
+    {
+        BackupDirectory = _backups.Path,
+    };
+
+    private async Task<string> AwaitBackupAsync(InProcessNode node)
+    {
+        string record = Path.Combine(node.Data, DailyBackup.FileName);
+        await node.WatchAsync(() => Task.FromResult(File.Exists(record)), "to back up", Stop);
+        return Assert.Single(Directory.GetFiles(_backups.Path));
+    }
 
     private async Task StartAsync(SetupOptions options)
     {
@@ -194,7 +276,8 @@ public sealed class CompanySetupTests : IDisposable
         _server = SetupServer.RunAsync(options, announced.SetResult, TimeProvider.System, Stop);
         await await Task.WhenAny(announced.Task, _server);
         Uri link = new(await announced.Task);
-        _http.BaseAddress = link;
+        _http.Dispose();
+        _http = new() { BaseAddress = link };
         _form["secret"] = link.Fragment.Split('=')[1];
     }
 
@@ -227,7 +310,7 @@ public sealed class CompanySetupTests : IDisposable
 
         using StringContent body = new(form.ToJsonString());
         using HttpResponseMessage response =
-            await _http.PostAsync(new Uri("/setup/company", UriKind.Relative), body, Stop);
+            await _http.PostAsync(new Uri(_route, UriKind.Relative), body, Stop);
         string text = await response.Content.ReadAsStringAsync(Stop);
         Assert.True(response.StatusCode == expected, $"{response.StatusCode} {text}");
         return JsonNode.Parse(text)!;

@@ -63,6 +63,7 @@ export const t = texts({
   'check.settlement-rules-missing': ['Settlement rules', 'Regras de liquidação'],
   'check.audit-becoming-public': ['End of the restricted audit', 'Fim da auditoria restrita'],
   'check.backup-old': ['Recent backup', 'Backup recente'],
+  'check.single-disk': ['Copy on another disk', 'Cópia em outro disco'],
   'check.last-full-log': ['Full copy of the log', 'Cópia completa do log'],
   'check.postgres-behind': ['PostgreSQL copy', 'Cópia no PostgreSQL'],
   'check.shipping-behind': ['Continuous backup', 'Backup contínuo'],

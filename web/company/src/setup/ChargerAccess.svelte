@@ -7,8 +7,9 @@
   import { control } from '../world';
   import type { Schemas } from './api';
   import { t } from './setup.texts';
+  import { simulationOf } from './simulation';
 
-  const { access }: { access: Schemas['ChargerAccess'] } = $props();
+  const { access, evse }: { access: Schemas['ChargerAccess']; evse: string } = $props();
 
   const periodMs = 2_000;
   const chargers = resource(
@@ -40,3 +41,18 @@
 </dl>
 <p class="note">{$t('access.once')}</p>
 {#if access.address.startsWith('ws:')}<p class="soft small">{$t('access.plain')}</p>{/if}
+<details>
+  <summary>{$t('access.simulate')}</summary>
+  <div class="stack">
+    {#each simulationOf(access, evse) as command, i (command)}
+      <p>{$t(i === 0 ? 'access.simulate.station' : 'access.simulate.car')}</p>
+      <p><code>{visible(command)}</code> <Copy value={command} what={$t('access.command')} /></p>
+    {/each}
+  </div>
+</details>
+
+<style>
+  details code {
+    overflow-wrap: anywhere;
+  }
+</style>

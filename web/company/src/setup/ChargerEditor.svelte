@@ -90,7 +90,7 @@
   {/if}
   <section class="card stack">
     <h2>{$t('access')}</h2>
-    <ChargerAccess access={added.access} />
+    <ChargerAccess access={added.access} evse={added.evse} />
   </section>
   <div class="actions">
     <a class="button primary" href={link(['chargers', added.evse])}>{$t('charger.open')}</a>

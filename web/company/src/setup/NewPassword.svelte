@@ -34,5 +34,7 @@
     <p>{$t('password.means', { name: visible(charger.charger) })}</p>
   </Dialog>
 {:else}
-  <Dialog title={$t('access')} close={() => close(true)}><ChargerAccess {access} /></Dialog>
+  <Dialog title={$t('access')} close={() => close(true)}>
+    <ChargerAccess {access} evse={charger.evses[0] ?? ''} />
+  </Dialog>
 {/if}

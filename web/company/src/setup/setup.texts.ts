@@ -202,6 +202,16 @@ export const t = texts({
     'The password is shown only once. If you lose it, create a new one on a charge point’s page.',
     'A senha é exibida uma única vez. Se você a perder, gere outra na página do ponto.',
   ],
+  'access.simulate': ['Try it without hardware', 'Testar sem equipamento'],
+  'access.simulate.station': [
+    'To simulate the station, run this on the server, and leave it running:',
+    'Para simular a estação, execute isto no servidor e deixe rodando:',
+  ],
+  'access.simulate.car': [
+    'Then charge a car in a second terminal. Replace CARD with the ID of a driver’s card:',
+    'Depois, carregue um carro em outro terminal. Troque CARD pelo ID do cartão de um motorista:',
+  ],
+  'access.command': ['Command', 'Comando'],
   'access.plain': [
     'A ws:// connection is not encrypted. Use a private network, or set up TLS.',
     'Uma conexão ws:// não é criptografada. Use uma rede privada ou configure TLS.',

@@ -1,14 +1,14 @@
 <script lang="ts">
-  // The end of the set-up: the first backup, and the administrator's passkey.
+  // The end of the set-up: the passphrase of the backups, and the administrator's passkey.
   import { onMount } from 'svelte';
+  import { visible } from '../../../shared/format';
   import Copy from '../../../shared/ui/Copy.svelte';
   import { signInWithLink } from '../settings/signIn';
   import { untilStarted, type Created } from './api';
   import { t } from './start.texts';
 
-  const { created, company, isJoining }: { created: Created; company: string; isJoining: boolean } = $props();
+  const { created, isJoining }: { created: Created; isJoining: boolean } = $props();
 
-  let file = $state<string>();
   let isSaved = $state(false);
   let hasStarted = $state(false);
 
@@ -17,8 +17,8 @@
   const invitation = $derived(`http://localhost:${location.port}${location.pathname}#invitation=${created.invitationCode}`);
 
   async function signIn() {
-    await untilStarted(isJoining);
-    // The code expires in minutes, and storing the backup can take longer.
+    await untilStarted(isJoining ? '/livez' : '/readyz');
+    // The code expires in minutes, and storing the passphrase can take longer.
     await signInWithLink(created.signInCode);
     history.replaceState(null, '', location.pathname);
     hasStarted = true;
@@ -30,13 +30,7 @@
     }
   }
 
-  onMount(() => {
-    const bytes = Uint8Array.from(atob(created.backup), (each) => each.charCodeAt(0));
-    const url = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
-    file = url;
-    void signIn();
-    return () => URL.revokeObjectURL(url);
-  });
+  onMount(() => void signIn());
 </script>
 
 <svelte:window onbeforeunload={warn} />
@@ -44,13 +38,13 @@
 <section class="card stack" aria-labelledby="backup">
   <h2 id="backup">{$t('backup.title')}</h2>
   <p>{$t('backup.why')}</p>
-  <p>{$t('backup.passphrase')}: <code>{created.passphrase}</code></p>
-  <div class="actions">
-    <a class="button primary" href={file} download="{company}.backup" onclick={() => (isSaved = true)}>
-      {$t('backup.download')}
-    </a>
-    <Copy value={created.passphrase} what={$t('backup.passphrase')} labeled />
-  </div>
+  <dl class="facts">
+    <dt>{$t('field.backupDirectory')}</dt>
+    <dd><code>{visible(created.backupDirectory)}</code></dd>
+    <dt>{$t('field.passphrase')}</dt>
+    <dd><code>{created.passphrase}</code> <Copy value={created.passphrase} what={$t('field.passphrase')} /></dd>
+  </dl>
+  <label><input type="checkbox" bind:checked={isSaved} /> {$t('backup.saved')}</label>
 </section>
 <section class="card stack" aria-labelledby="account">
   <h2 id="account">{$t('account.title')}</h2>

@@ -1,7 +1,7 @@
 <script lang="ts">
   // The form behind the link of `tomada start`.
   import { tick } from 'svelte';
-  import { ownZone, visible } from '../../../shared/format';
+  import { ownZone } from '../../../shared/format';
   import { HttpError } from '../../../shared/http';
   import { resource } from '../../../shared/resource.svelte';
   import { errorText } from '../../../shared/ui/errors';
@@ -9,18 +9,21 @@
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import Admission from '../network/Admission.svelte';
   import Choice from '../ocpi/Choice.svelte';
-  import { createCompany, problemOf, readDefaults, type Created, type Problem } from './api';
+  import { createCompany, problemOf, problemText, readDefaults, type Created, type Problem } from './api';
   import { currencyOf } from './currency';
   import Finish from './Finish.svelte';
+  import RestoreCompany from './RestoreCompany.svelte';
   import { t } from './start.texts';
 
   const { secret }: { secret: string } = $props();
 
   const form = $state({
     name: '', company: '', address: '', network: '', invitation: '', code: '', seed: '',
-    currency: '', timeZone: ownZone(), url: '', administrator: '',
+    currency: '', timeZone: ownZone(), url: '', administrator: '', backupDirectory: '',
   });
   type Field = keyof typeof form;
+  let goal = $state<'new' | 'restore'>('new');
+  let isRestored = $state(false);
   let way = $state<'create' | 'join'>('create');
   let audit = $state<'public' | 'restricted'>('public');
   let stage = $state<'form' | 'sending'>('form');
@@ -42,18 +45,11 @@
   }
 
   const defaults = resource(async (signal) => {
-    const { address, url } = await readDefaults(secret, signal);
-    [form.address, form.url] = [address ?? '', url ?? ''];
+    const { address, url, backupDirectory } = await readDefaults(secret, signal);
+    [form.address, form.url, form.backupDirectory] = [address ?? '', url ?? '', backupDirectory];
     return true;
   });
   const isLinkInvalid = $derived(defaults.error instanceof HttpError && defaults.error.status !== 0);
-  const problemText = $derived.by(() => {
-    if (problem === null) {
-      return '';
-    }
-    const key = `problem.${problem.field}.${problem.reason}`;
-    return t.has(key) ? $t(key, { values: visible(problem.values.join(', ')) }) : key;
-  });
 
   async function submit(event: SubmitEvent) {
     event.preventDefault();
@@ -100,75 +96,96 @@
     />
     <small>{$t(`hint.${name}`)}</small>
   </label>
-  {#if isInvalid}<p class="note bad" role="alert">{problemText}</p>{/if}
+  {#if problem !== null && isInvalid}<p class="note bad" role="alert">{problemText(problem, $t)}</p>{/if}
+{/snippet}
+
+{#snippet newCompany()}
+  <form class="stack" onsubmit={submit}>
+    <section class="card stack" aria-labelledby="company">
+      <h2 id="company">{$t('company')}</h2>
+      {@render field('name', true)}
+      {@render field('company', true)}
+      {@render field('administrator', true)}
+      {@render field('url', false)}
+      {#if hasUrlFailed}
+        <label><input type="checkbox" bind:checked={skipUrlTest} /> {$t('skipUrlTest')}</label>
+      {/if}
+      {#if form.url === '' || form.address !== ''}{@render field('address', false)}{/if}
+    </section>
+    <section class="card stack" aria-labelledby="network">
+      <h2 id="network">{$t('network')}</h2>
+      {#each ['create', 'join'] as const as each (each)}
+        <Choice text={$t(`way.${each}`)} hint={$t(`way.${each}.hint`)}>
+          <input type="radio" name="way" value={each} bind:group={way} />
+        </Choice>
+      {/each}
+      {#if way === 'create'}
+        {@render field('network', true)}
+        {@render field('currency', true)}
+        {@render field('timeZone', true)}
+        <datalist id="zones">
+          {#each Intl.supportedValuesOf('timeZone') as zone (zone)}<option value={zone}></option>{/each}
+        </datalist>
+      {:else}
+        {@render field('invitation', true)}
+        {#each breaks as digest (digest)}
+          <label class="break">
+            <input type="checkbox" value={digest} bind:group={acceptBreaks} />
+            {$t('break')} <code>{digest}</code>
+          </label>
+        {/each}
+        {@render field('code', true)}
+        {@render field('seed', false)}
+        <Admission isAlone />
+      {/if}
+    </section>
+    {#if way === 'create'}
+      <section class="card stack" aria-labelledby="audit">
+        <h2 id="audit">{$t('audit')}</h2>
+        <p>{$t('audit.content')}</p>
+        {#each ['public', 'restricted'] as const as each (each)}
+          <Choice text={$t(`audit.${each}`)} hint={$t(`audit.${each}.hint`)}>
+            <input type="radio" name="audit" value={each} bind:group={audit} />
+          </Choice>
+        {/each}
+        <p class="soft">{$t('audit.later')}</p>
+      </section>
+    {/if}
+    <section class="card stack" aria-labelledby="backups">
+      <h2 id="backups">{$t('backups')}</h2>
+      {@render field('backupDirectory', true)}
+    </section>
+    {#if failure !== null}<p class="note bad" role="alert">{$errorText(failure)}</p>{/if}
+    <div class="actions">
+      <button class="button primary large" disabled={stage === 'sending'}>
+        {$t(stage === 'sending' ? 'sending' : `submit.${way}`)}
+      </button>
+    </div>
+  </form>
 {/snippet}
 
 <div class="stack sheet">
   <PageHeader title={$t('title')} />
   {#if created !== null}
-    <Finish {created} company={form.company.trim().toLowerCase()} isJoining={way === 'join'} />
+    <Finish {created} isJoining={way === 'join'} />
   {:else if isLinkInvalid}
     <p class="note bad" role="alert">{$t('linkInvalid')}</p>
   {:else}
     <Loaded from={defaults}>
-      <form class="stack" onsubmit={submit}>
-        <section class="card stack" aria-labelledby="company">
-          <h2 id="company">{$t('company')}</h2>
-          {@render field('name', true)}
-          {@render field('company', true)}
-          {@render field('administrator', true)}
-          {@render field('url', false)}
-          {#if hasUrlFailed}
-            <label><input type="checkbox" bind:checked={skipUrlTest} /> {$t('skipUrlTest')}</label>
-          {/if}
-          {#if form.url === '' || form.address !== ''}{@render field('address', false)}{/if}
-        </section>
-        <section class="card stack" aria-labelledby="network">
-          <h2 id="network">{$t('network')}</h2>
-          {#each ['create', 'join'] as const as each (each)}
-            <Choice text={$t(`way.${each}`)} hint={$t(`way.${each}.hint`)}>
-              <input type="radio" name="way" value={each} bind:group={way} />
+      {#if !isRestored}
+        <div class="card stack" role="radiogroup" aria-label={$t('title')}>
+          {#each ['new', 'restore'] as const as each (each)}
+            <Choice text={$t(`goal.${each}`)} hint={$t(`goal.${each}.hint`)}>
+              <input type="radio" name="goal" value={each} bind:group={goal} />
             </Choice>
           {/each}
-          {#if way === 'create'}
-            {@render field('network', true)}
-            {@render field('currency', true)}
-            {@render field('timeZone', true)}
-            <datalist id="zones">
-              {#each Intl.supportedValuesOf('timeZone') as zone (zone)}<option value={zone}></option>{/each}
-            </datalist>
-          {:else}
-            {@render field('invitation', true)}
-            {#each breaks as digest (digest)}
-              <label class="break">
-                <input type="checkbox" value={digest} bind:group={acceptBreaks} />
-                {$t('break')} <code>{digest}</code>
-              </label>
-            {/each}
-            {@render field('code', true)}
-            {@render field('seed', false)}
-            <Admission isAlone />
-          {/if}
-        </section>
-        {#if way === 'create'}
-          <section class="card stack" aria-labelledby="audit">
-            <h2 id="audit">{$t('audit')}</h2>
-            <p>{$t('audit.content')}</p>
-            {#each ['public', 'restricted'] as const as each (each)}
-              <Choice text={$t(`audit.${each}`)} hint={$t(`audit.${each}.hint`)}>
-                <input type="radio" name="audit" value={each} bind:group={audit} />
-              </Choice>
-            {/each}
-            <p class="soft">{$t('audit.later')}</p>
-          </section>
-        {/if}
-        {#if failure !== null}<p class="note bad" role="alert">{$errorText(failure)}</p>{/if}
-        <div class="actions">
-          <button class="button primary large" disabled={stage === 'sending'}>
-            {$t(stage === 'sending' ? 'sending' : `submit.${way}`)}
-          </button>
         </div>
-      </form>
+      {/if}
+      {#if goal === 'restore'}
+        <RestoreCompany {secret} directory={form.backupDirectory} onRestored={() => (isRestored = true)} />
+      {:else}
+        {@render newCompany()}
+      {/if}
     </Loaded>
   {/if}
 </div>

@@ -7,6 +7,13 @@ export const t = texts({
     'Este link de configuração não é mais válido. Abra o link mais recente exibido por '
     + '“tomada start”.',
   ],
+  'goal.new': ['Create a company', 'Criar uma empresa'],
+  'goal.new.hint': ['You are new to Tomada.', 'Você está começando a usar o Tomada.'],
+  'goal.restore': ['Restore a company', 'Restaurar uma empresa'],
+  'goal.restore.hint': [
+    'You have lost a server or its disk, and have the backups.',
+    'Você perdeu um servidor ou o disco dele e tem os backups.',
+  ],
   company: ['Your company', 'Sua empresa'],
   network: ['Your network', 'Sua rede'],
   'way.create': ['Start a new network', 'Criar uma nova rede'],
@@ -113,17 +120,76 @@ export const t = texts({
     'Seu nó está iniciando. Se demorar mais de um minuto, procure um erro no terminal.',
   ],
 
-  'backup.title': ['Save your first backup', 'Guarde seu primeiro backup'],
-  'backup.why': [
-    'It holds your company’s keys. Keep the file and its passphrase away from this server. This '
-    + 'page shows them only once.',
-    'Ele contém as chaves da sua empresa. Guarde o arquivo e a senha fora deste servidor. Esta '
-    + 'página só os exibe uma vez.',
+  backups: ['Backups', 'Backups'],
+  'field.backupDirectory': ['Backup directory', 'Diretório de backup'],
+  'hint.backupDirectory': [
+    'The node saves every change there, and a backup every day. Choose a directory on another disk '
+    + 'or a network share.',
+    'O nó grava nele cada alteração e um backup por dia. Escolha um diretório em outro disco ou em '
+    + 'um compartilhamento de rede.',
   ],
-  'backup.passphrase': ['Passphrase', 'Senha do backup'],
-  'backup.download': ['Download backup', 'Baixar backup'],
+  'field.passphrase': ['Passphrase', 'Senha do backup'],
+  'backup.title': ['Save your passphrase', 'Guarde a senha do backup'],
+  'backup.why': [
+    'If this server fails, you need the directory and the passphrase to restore your company. Keep '
+    + 'the passphrase away from this server. This page shows it only once.',
+    'Se este servidor falhar, você precisará do diretório e da senha para restaurar sua empresa. '
+    + 'Guarde a senha fora deste servidor. Esta página só a exibe uma vez.',
+  ],
+  'backup.saved': ['I have saved the passphrase', 'Guardei a senha'],
+
+  'restore.backupDirectory': [
+    'The directory with the backups of the lost server, as this server sees it.',
+    'O diretório com os backups do servidor perdido, como este servidor o vê.',
+  ],
+  'restore.passphrase': [
+    'The set-up showed it when you created the company.', 'Ela foi exibida quando você criou a empresa.',
+  ],
+  'restore.choose': ['Choose a copy', 'Escolha uma cópia'],
+  'restore.choose.why': [
+    'No copy is certain to have all changes. The next step shows what your choice loses.',
+    'Não há certeza de que alguma cópia tenha todas as alterações. O próximo passo mostra o que se '
+    + 'perde com sua escolha.',
+  ],
+  'restore.otherNetwork': [
+    'A company with the same ID in another network', 'Uma empresa com o mesmo ID em outra rede',
+  ],
+  'restore.plan': ['{name} can be restored', 'É possível restaurar {name}'],
+  'restore.lost': [
+    'Local changes after {time} are lost.', 'As alterações locais feitas depois de {time} serão perdidas.',
+  ],
+  'restore.unused': [
+    '{source} is not used. Any changes that only it has are lost too.',
+    '{source} não será usado. As alterações que só existem nele também serão perdidas.',
+  ],
+  'restore.review': [
+    'The old server kept running after that time', 'O servidor antigo continuou funcionando depois desse horário',
+  ],
+  'restore.suspends': [
+    'Stations, cards and staff are suspended until you confirm them, because you may have revoked '
+    + 'some since. “tomada recover” on the server lists the remaining steps.',
+    'Estações, cartões e equipe ficam suspensos até você confirmá-los, pois alguns podem ter sido '
+    + 'revogados depois. No servidor, “tomada recover” lista os passos restantes.',
+  ],
+  'restore.holds': [
+    'Open payments and the invoices of past months wait until you have checked that you did not '
+    + 'send them already. Make sure that the old server never starts again.',
+    'Pagamentos em aberto e faturas de meses anteriores ficam retidos até você conferir se já não '
+    + 'os enviou. Garanta que o servidor antigo nunca volte a ser ligado.',
+  ],
+  'submit.check': ['Check backups', 'Verificar backups'],
+  'submit.restore': ['Restore company', 'Restaurar empresa'],
+  restored: ['{name} is restored', '{name} foi restaurada'],
+  'restored.next': [
+    'Your stations reconnect by themselves, and the node may need a minute to get ready. Backups '
+    + 'continue in the same directory, with the same passphrase.',
+    'Suas estações se reconectam sozinhas, e o nó pode levar um minuto para ficar pronto. Os '
+    + 'backups continuam no mesmo diretório, com a mesma senha.',
+  ],
+  'restored.open': ['Open dashboard', 'Abrir painel'],
+
   'account.title': ['Your administrator account', 'Sua conta de administrador'],
-  'account.backupFirst': ['Download the backup first.', 'Primeiro, baixe o backup.'],
+  'account.backupFirst': ['Save the passphrase first.', 'Primeiro, guarde a senha do backup.'],
   'account.how': [
     'Next, you create the passkey with which you sign in.',
     'A seguir, você cria a chave de acesso com a qual vai entrar.',
@@ -143,6 +209,39 @@ export const t = texts({
     + 'execute “tomada staff invite” com seu nome de usuário.',
   ],
 
+  'problem.backupDirectory.invalid': [
+    'Enter a full path outside the data directory, such as /mnt/backups/tomada.',
+    'Informe um caminho completo fora do diretório de dados, como /mnt/backups/tomada.',
+  ],
+  'problem.backupDirectory.unwritable': [
+    'The user {values} cannot write to this directory. Check its owner and its free space.',
+    'O usuário {values} não consegue gravar neste diretório. Confira o dono e o espaço livre.',
+  ],
+  'problem.backupDirectory.taken': [
+    'This directory already has backups. To get that company back, choose “Restore a company”. '
+    + 'For a new one, enter another directory.',
+    'Este diretório já tem backups. Para recuperar essa empresa, escolha “Restaurar uma empresa”. '
+    + 'Para uma nova, informe outro diretório.',
+  ],
+  'problem.backupDirectory.empty': [
+    'There is no backup in this directory. Check its path, and that its disk is mounted.',
+    'Não há backup neste diretório. Confira o caminho e se o disco está montado.',
+  ],
+  'problem.backupDirectory.damaged': [
+    'No backup in this directory is intact and encrypted. Run “tomada recover” on the server to '
+    + 'see the fault of each file.',
+    'Nenhum backup neste diretório está íntegro e criptografado. Execute “tomada recover” no '
+    + 'servidor para ver o problema de cada arquivo.',
+  ],
+  'problem.backupDirectory.running': [
+    'This company’s node is still running, so nothing was changed. Stop it for good, and try again.',
+    'O nó desta empresa ainda está ligado, por isso nada foi alterado. Desligue-o de vez e tente '
+    + 'novamente.',
+  ],
+  'problem.passphrase.wrong': [
+    'This passphrase opens no backup in that directory. Enter it with its hyphens.',
+    'Esta senha não abre nenhum backup desse diretório. Digite-a com os hifens.',
+  ],
   'problem.administrator.invalid': [
     'Enter a name without spaces or accents, such as ana@example.com.',
     'Informe um nome sem espaços nem acentos, como ana@example.com.',
