@@ -30,8 +30,8 @@ internal static class StartCommand
     private static readonly Option<DirectoryInfo?> s_backups = new("--backup-dir")
     {
         HelpName = "folder",
-        Description = "The backup directory that the set-up proposes. Default: the data directory's "
-            + "path, followed by -backups.",
+        Description = "The backup directory that the set-up proposes. Default: the data "
+            + "directory's path, followed by -backups.",
     };
 
     public static Command Create()
@@ -106,7 +106,8 @@ internal static class StartCommand
 
         try
         {
-            await new RecoveryDialog(node, isConfirmed: true, s_resumeTimeout).RunAsync(new(), stop);
+            RecoveryDialog dialog = new(node, isConfirmed: true, s_resumeTimeout);
+            await dialog.RunAsync(new(), stop);
         }
         catch (UserException rejected)
         {

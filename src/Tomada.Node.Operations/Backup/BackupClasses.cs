@@ -37,6 +37,7 @@ public static class BackupClasses
         ("ocpp/gateway.host", BackupClass.Excluded),
         ("ocpp/copy-records", BackupClass.Excluded),
         ("ocpp/chargers/*/heard", BackupClass.Excluded),
+        ("cables/*", BackupClass.Excluded),
         ("ocpp/turn", BackupClass.Excluded),
         ("ocpp/orders/*", BackupClass.Excluded),
         ("ocpp/chargers/*/trace", BackupClass.Excluded),

@@ -10,6 +10,6 @@ test.each(['ALP-0012', "it's $HOME; `id` \"x\""])('a shell reads %s as one word'
 
   expect(words.toString().trim().split('\n')).toEqual([
     name, 'ocpp', 'simulate', '--config', '/srv/a b/ocpp/gateway.json', '--gateway', 'wss://a.example/',
-    '--station', name, '--password-file', '-', '--cables', '/tmp/tomada-cables',
+    '--station', name, '--password-file', '-', '--cables', '/srv/a b/cables',
   ]);
 });

@@ -101,14 +101,15 @@ internal sealed class CopySurvey(
             : Path.TrimEndingDirectorySeparator(Path.GetFullPath(named, request.Directory));
 
         // On a new machine, the directory of backups and events can have another path.
-        string?[] places =
-            [place, .. request.Events is null ? request.Backups.Where(Directory.Exists) : []];
+        IEnumerable<string> places = request.Backups
+            .Where(each => request.Events is null && Directory.Exists(each))
+            .Prepend(place).OfType<string>();
 
         // After a key replacement, each key reads only some of the generations.
         DataCopy[] found =
         [
             .. Holders.Where(each => each.Key is not null).DistinctBy(each => each.Key)
-                .SelectMany(holder => places.OfType<string>().SelectMany(x => ListEvents(x, holder)))
+                .SelectMany(holder => places.SelectMany(each => ListEvents(each, holder)))
                 .OrderBy(each => (each.History is null, each.Key is null))
                 .DistinctBy(each => each.Source),
         ];

@@ -71,7 +71,8 @@ public static class CompanySetup
                 invitation?.WriteTo(store);
             }
 
-            SetupResponse response = await InviteAsync();
+            SetupResponse response =
+                await InviteAsync(directory, config, administrator, wall, logger);
             if (backups is null)
             {
                 return response;
@@ -92,16 +93,6 @@ public static class CompanySetup
 
             throw;
         }
-
-        async Task<SetupResponse> InviteAsync()
-        {
-            await using StaffServices staff = new(directory, config, wall, logger);
-            return new(
-                SignInCode: (await staff.SignIns.CreateLinkAsync(StaffRoles.LinkDefault)).Code,
-                InvitationCode: administrator is { } name
-                    ? (await staff.Accounts.InviteAsync(name, StaffRoles.All, isReset: false)).Code
-                    : null);
-        }
     }
 
     /// <summary>Returns the plan of a restore, and a sign-in code once it is performed.</summary>
@@ -109,16 +100,11 @@ public static class CompanySetup
         SetupForm form, SetupOptions options, TimeProvider wall, ILogger logger,
         CancellationToken stop)
     {
-        SetupResponse response =
-            new(Restore: await SetupBackups.RestoreAsync(form, options, wall, stop));
-        if (form.Until is null)
-        {
-            return response;
-        }
-
-        await using StaffServices staff = new(options.Directory, options.Draft, wall, logger);
-        string code = (await staff.SignIns.CreateLinkAsync(StaffRoles.LinkDefault)).Code;
-        return response with { SignInCode = code };
+        RestorePlan plan = await SetupBackups.RestoreAsync(form, options, wall, stop);
+        SetupResponse response = form.Until is null
+            ? new()
+            : await InviteAsync(options.Directory, options.Draft, null, wall, logger);
+        return response with { Restore = plan };
     }
 
     /// <summary>Applies the variables, which can move the node's listeners.</summary>
@@ -127,6 +113,18 @@ public static class CompanySetup
         EnvironmentSettings.ReadProcess())
         ? effective
         : throw UserException.Configuration($"A TOMADA_ variable is invalid: {why}");
+
+    private static async Task<SetupResponse> InviteAsync(
+        string directory, NodeConfig config, string? administrator, TimeProvider wall,
+        ILogger logger)
+    {
+        await using StaffServices staff = new(directory, config, wall, logger);
+        return new(
+            SignInCode: (await staff.SignIns.CreateLinkAsync(StaffRoles.LinkDefault)).Code,
+            InvitationCode: administrator is { } name
+                ? (await staff.Accounts.InviteAsync(name, StaffRoles.All, isReset: false)).Code
+                : null);
+    }
 
     private static void RequireFreePeerPort(NodeConfig config)
     {

@@ -13,7 +13,7 @@ export function simulationOf(access: Schemas['ChargerAccess'], evse: string): [s
   const data = access.dataDirectory ?? 'DATA';
   const { protocol, host } = new URL(access.address);
   const command = (...words: string[]) =>
-    `${programOf(data)} ${words.map(quote).join(' ')} --cables /tmp/tomada-cables`;
+    `${programOf(data)} ${[...words, '--cables', `${data}/cables`].map(quote).join(' ')}`;
   const station = command(
     'ocpp', 'simulate', '--config', `${data}/ocpp/gateway.json`, '--gateway', `${protocol}//${host}/`,
     '--station', access.name, '--password-file', '-');
