@@ -13,7 +13,8 @@ namespace Tomada.Node.Backup;
 /// </summary>
 public sealed class Restoration : IDisposable
 {
-    private const string StagingName = "restore.tmp";
+    internal const string StagingName = "restore.tmp";
+
     private const string ReplacedName = "replaced";
     private const string LockName = "lock";
 

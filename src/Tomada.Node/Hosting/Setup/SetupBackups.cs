@@ -68,14 +68,23 @@ internal static class SetupBackups
             Events = directory,
             Use = form.Use,
             Review = form.Review,
-            TempDirectory = Path.GetTempPath(),
+            TempDirectory = Path.Combine(options.Directory, Restoration.StagingName),
         };
         using DirectoryRecovery recovery =
             new(request, (_, _, _) => stop.ThrowIfCancellationRequested(), wall);
-        RecoverPlan plan = await recovery.PlanAsync(
-            () => throw UserException.Configuration($"A node is running in {options.Directory}."),
-            stop);
-        RestorePlan shown = Describe(plan, recovery);
+        RestorePlan shown;
+        try
+        {
+            RecoverPlan plan = await recovery.PlanAsync(
+                () => throw UserException.Failed($"A node is running in {options.Directory}."),
+                stop);
+            shown = Describe(plan, recovery);
+        }
+        finally
+        {
+            PrivateFiles.DeleteDirectory(request.TempDirectory);
+        }
+
         if (form.Until is null)
         {
             return shown;
