@@ -21,6 +21,10 @@ public sealed record SetupOptions(
 {
     /// <summary>Whether http.listen stays, even if the form has a public URL.</summary>
     public bool HasFixedHttp { get; init; }
+
+    /// <summary>The backup directory that the form proposes.</summary>
+    public string BackupDirectory { get; init; } =
+        $"{Path.TrimEndingDirectorySeparator(Directory)}-backups";
 }
 
 /// <summary>Checks a set-up form, and then creates the company's data directory.</summary>
@@ -54,6 +58,7 @@ public static class CompanySetup
             await TryInvitationAsync(options.Directory, config, invitation, wall, stop);
         }
 
+        string? backups = form.Backup ? SetupBackups.Prepare(form.BackupDirectory, options) : null;
         string directory = options.Directory;
         string[] before = Directory.GetFileSystemEntries(directory);
         bool hasWritten = false;
@@ -66,10 +71,16 @@ public static class CompanySetup
                 invitation?.WriteTo(store);
             }
 
-            SetupResponse response = await InviteAsync();
-            return form.Backup
-                ? await FirstBackup.AddAsync(response, directory, invitation is null, wall, stop)
-                : response;
+            SetupResponse response =
+                await InviteAsync(directory, config, administrator, wall, logger);
+            if (backups is null)
+            {
+                return response;
+            }
+
+            string passphrase = SetupBackups.CreatePassphrase();
+            SetupBackups.Protect(directory, backups, passphrase, same => same);
+            return response with { BackupDirectory = backups, Passphrase = passphrase };
         }
         catch (Exception failure) when (hasWritten || failure is not UserException)
         {
@@ -82,16 +93,18 @@ public static class CompanySetup
 
             throw;
         }
+    }
 
-        async Task<SetupResponse> InviteAsync()
-        {
-            await using StaffServices staff = new(directory, config, wall, logger);
-            return new(
-                SignInCode: (await staff.SignIns.CreateLinkAsync(StaffRoles.LinkDefault)).Code,
-                InvitationCode: administrator is { } name
-                    ? (await staff.Accounts.InviteAsync(name, StaffRoles.All, isReset: false)).Code
-                    : null);
-        }
+    /// <summary>Returns the plan of a restore, and a sign-in code once it is performed.</summary>
+    internal static async Task<SetupResponse> RestoreAsync(
+        SetupForm form, SetupOptions options, TimeProvider wall, ILogger logger,
+        CancellationToken stop)
+    {
+        RestorePlan plan = await SetupBackups.RestoreAsync(form, options, wall, stop);
+        SetupResponse response = form.Until is null
+            ? new()
+            : await InviteAsync(options.Directory, options.Draft, null, wall, logger);
+        return response with { Restore = plan };
     }
 
     /// <summary>Applies the variables, which can move the node's listeners.</summary>
@@ -100,6 +113,18 @@ public static class CompanySetup
         EnvironmentSettings.ReadProcess())
         ? effective
         : throw UserException.Configuration($"A TOMADA_ variable is invalid: {why}");
+
+    private static async Task<SetupResponse> InviteAsync(
+        string directory, NodeConfig config, string? administrator, TimeProvider wall,
+        ILogger logger)
+    {
+        await using StaffServices staff = new(directory, config, wall, logger);
+        return new(
+            SignInCode: (await staff.SignIns.CreateLinkAsync(StaffRoles.LinkDefault)).Code,
+            InvitationCode: administrator is { } name
+                ? (await staff.Accounts.InviteAsync(name, StaffRoles.All, isReset: false)).Code
+                : null);
+    }
 
     private static void RequireFreePeerPort(NodeConfig config)
     {
