@@ -86,6 +86,9 @@ public sealed record MetaRecord(string Key, byte[] Bytes)
 
     /// <summary>The key of the PostgreSQL database with which this machine has started.</summary>
     public const string PostgresKey = "postgres";
+
+    /// <summary>The key of the height at which this node last took over by a handover.</summary>
+    public const string HandoverKey = "handover-height";
 }
 
 /// <summary>A block read back.</summary>

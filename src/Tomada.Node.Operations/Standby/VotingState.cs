@@ -127,8 +127,11 @@ internal static class VotingState
     /// <returns>Whether the voting key stays valid.</returns>
     public static bool Accept(SqliteConnection db, HandoverTerms terms)
     {
+        long height = db.Number("SELECT ifnull(max(height), 0) FROM blocks");
+        MetaRows.Write(db, new MetaRecord(MetaRecord.HandoverKey, BitConverter.GetBytes(height)));
+
         // Below the old node's tip, this node could vote a second time at the same height.
-        if (db.Number("SELECT ifnull(max(height), 0) FROM blocks") < terms.Height)
+        if (height < terms.Height)
         {
             return false;
         }

@@ -2,6 +2,7 @@ using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Standby;
 using Tomada.Primitives;
 using static Tomada.Billing.Tests.Cpo.FeeSteps;
 
@@ -316,6 +317,23 @@ public class FeeEvidenceTests
         });
 
         Assert.Equal(0, OwedOf(world, leg));
+    }
+
+    [Fact]
+    public async Task A_fee_between_the_standbys_upgrade_and_the_handover_counts_as_checked()
+    {
+        await using CpoWorld world = new();
+        (LegId leg, _) = Reserve(world, seenMinutes: null);
+
+        await world.MissAsync(async () =>
+        {
+            Upgrade(world);
+            await LapseAsync(world);
+            world.IndexHistory();
+            world.Database.Write(db => VotingState.Accept(db, new(0, true, null)));
+        });
+
+        Assert.Equal(300, OwedOf(world, leg));
     }
 
     private static async Task LapseAndRetireAsync(CpoWorld world, LegId leg)

@@ -18,8 +18,10 @@ internal sealed class EarlierFees(NodeStore store, CompanyId self)
     /// <summary>Returns the follower's first place.</summary>
     public FeePlace Begin(LedgerState state, Timestamp now)
     {
-        long height =
-            store.Read(db => db.Number("SELECT ifnull(max(upgrade_height), 0) FROM cpo_fee_place"));
+        // A standby is upgraded first, and the earlier release checks fees until the handover.
+        long height = Math.Max(
+            store.Read(db => db.Number("SELECT ifnull(max(upgrade_height), 0) FROM cpo_fee_place")),
+            store.ReadMeta(MetaRecord.HandoverKey) is { } bytes ? BitConverter.ToInt64(bytes) : 0);
         if (height == 0)
         {
             return new(now, IsUpgrade: false, state.Genesis.Draft.Time, 0);

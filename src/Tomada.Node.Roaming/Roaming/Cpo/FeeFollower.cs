@@ -46,8 +46,9 @@ internal sealed class FeeFollower(
         bool hasArchived = await ReadArchivedAsync(history.State, gap, ct);
         bool hasRetired = await ReadRetiredAsync(history, gap, ct);
 
-        // Nobody can close the gap of a pruned node.
-        if ((hasArchived && hasRetired) || wall.GetElapsedTime(gap.Found) >= CpoLimits.FeeGapMax)
+        // Nobody can close the gap of a pruned node, and checked fees are not worth a wait.
+        bool isOver = !gap.IsReported || wall.GetElapsedTime(gap.Found) >= CpoLimits.FeeGapMax;
+        if ((hasArchived && hasRetired) || isOver)
         {
             Interlocked.CompareExchange(ref _gap, null, gap);
         }
