@@ -304,6 +304,14 @@ test('a company that follows the server guide survives the loss of its disk', as
 
     await expect.poll(() => ask(company, '/network/recovery')).toMatchObject({ paused: false });
     await sell(page, await connect(), 'R$4.00');
+    const reminder = page.getByRole('link', { name: /^Your node was restored/ });
+    await reminder.click();
+    await expect(page.getByText('About a second of changes may be lost')).toBeVisible();
+    await glance(page, 'the report after a restore');
+    expect(await ask(company, '/session-history/totals')).toMatchObject({ sessions: 2, complete: false });
+    await act(page, 'Mark as compared', /reminder ends/);
+    await expect(page.getByRole('heading', { name: 'To compare' })).toHaveCount(0);
+    expect(await ask(company, '/session-history/totals')).toMatchObject({ complete: true });
     const network = await (await fetch(`${company.address}/v1/network`)).text();
     expect(network.match(/RESUME|BREAK/g)).toEqual(['RESUME']);
     expect(complaints.splice(0).filter((each) => !each.startsWith('Failed to load'))).toEqual([]);

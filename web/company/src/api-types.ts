@@ -4874,6 +4874,11 @@ export interface components {
              * @default false
              */
             cards?: boolean;
+            /**
+             * @description Whether you have compared all gaps with other records.
+             * @default false
+             */
+            compared?: boolean;
         };
         /** @description An error, as RFC 9457 problem details. */
         ControlProblem: {
@@ -4990,6 +4995,23 @@ export interface components {
             owed: components["schemas"]["Money"];
             /** @description Whether the debtor is close to the limit. */
             near: boolean;
+        };
+        /** @description A time in which the node may have made local changes that it no longer has. */
+        DataGap: {
+            /**
+             * Format: date-time
+             * @description The time of the data that was left; null if none was, or if it is unknown.
+             */
+            from: null | string;
+            /**
+             * Format: date-time
+             * @description When the node continued with that data.
+             */
+            until: string;
+            /** @description Whether the copy was current, so that about a second is lost. */
+            isBrief: boolean;
+            /** @description Whether staff have compared that time with other records. */
+            isCompared: boolean;
         };
         /** @description Confirms or dismisses the details that a partner has sent. */
         DecideDetailsRequest: {
@@ -5840,7 +5862,7 @@ export interface components {
             timeZone: string;
             /** @description Whether it has ended. */
             ended: boolean;
-            /** @description False if the node lacks a part of the history, or has not booked all of it yet. */
+            /** @description False if the node lacks a part of the history, has not booked all of it yet, or has lost data of this month. */
             complete: boolean;
             /** @description Sales to the company's own drivers and guests, at any CPO. */
             drivers: components["schemas"]["Money"][];
@@ -8638,6 +8660,22 @@ export interface components {
             lostSessions: string[];
             /** @description The databases that a start found missing, damaged or replaced, such as "bank.db". The list is cleared by the confirmation that leaves no device or card suspended. */
             lostFiles: null | string[];
+            /** @description Every time in which the node may have lost local changes, the oldest first. */
+            gaps: null | components["schemas"]["DataGap"][];
+            /**
+             * Format: int64
+             * @description The number of sales to members that came back from the ledger.
+             * @default 0
+             */
+            recoveredSales: number;
+            /**
+             * Format: int32
+             * @description The number of sessions that wait for review because of a gap.
+             * @default 0
+             */
+            heldSessions: number;
+            /** @description The roaming partners whose CDRs and invoices to compare. */
+            partners: null | string[];
         };
         /** @description The price of a session or a no-show fee under a retail plan, after any credit. */
         Retail: {
@@ -8826,6 +8864,8 @@ export interface components {
             price: null | components["schemas"]["LedgerCdrPrice"];
             /** @description The record of a penalty or a no-show fee. */
             fee: null | components["schemas"]["LedgerBrokenLeg"];
+            /** @description Why this company's node found that its no-show fee is not due: NO_EVIDENCE, OUTAGE, UNUSABLE, MOVED, CAME or REPLACED. Null otherwise, and at the eMSP. */
+            creditReason: null | string;
             /** @description The dispute, open or ended. */
             dispute: null | components["schemas"]["LedgerDispute"];
             /** @description The deadline for the next step of an open dispute. */
@@ -8845,7 +8885,7 @@ export interface components {
         SessionHistory: {
             /** @description The sessions. A page can be empty even if more pages follow. */
             items: components["schemas"]["SessionRow"][];
-            /** @description False if this node's history does not reach back to the first block. */
+            /** @description False if this node's history does not reach back to the first block, or if it has lost data of this time. */
             complete: boolean;
             /** @description The value of `page` for the next page; null on the last page. */
             next: null | string;
@@ -8986,7 +9026,7 @@ export interface components {
             receivable: components["schemas"]["Money"][];
             /** @description What this company owes others. */
             payable: components["schemas"]["Money"][];
-            /** @description False if this node lacks a part of the history. */
+            /** @description False if this node lacks a part of the history, or has lost data of this time. */
             complete: boolean;
         };
         /** @description Changes a connection. What is left out stays as it is. */

@@ -28,6 +28,15 @@ internal sealed record BillChanges(
 
     /// <inheritdoc cref="Correction.PayerNetMaximum"/>
     public Money? PayerNetMaximum { get; init; }
+
+    /// <summary>Replaces the owed amount by the list amount and the maximum that give it.</summary>
+    public BillChanges Resolve(Money list, Money? most) => this with
+    {
+        Amount = list,
+        PayerMaximum = most,
+        PayerNetMaximum = most is null ? null : Owed,
+        Owed = null,
+    };
 }
 
 /// <summary>Carries out what staff decide about a session.</summary>
@@ -285,13 +294,7 @@ internal sealed class SessionReview(
         if (changes.Owed is { } owed)
         {
             (Money list, Money? most, Objection? why) = FindListAmount(state, billed, owed);
-            changes = changes with
-            {
-                Amount = list,
-                PayerMaximum = most,
-                PayerNetMaximum = most is null ? null : owed,
-                Owed = null,
-            };
+            changes = changes.Resolve(list, most);
             return why is null ? Bill(session, energyWh, end, changes) : Rejected(session, why);
         }
 
