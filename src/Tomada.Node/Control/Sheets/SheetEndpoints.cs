@@ -10,6 +10,7 @@ using Tomada.Node.Chargers;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Devices;
 using Tomada.Node.DriverApp;
 using Tomada.Node.Imports;
 using Tomada.Node.Ocpi;
@@ -25,7 +26,8 @@ namespace Tomada.Node.Control.Sheets;
 /// writes only the differences, so the same file finishes one that was interrupted.
 /// </summary>
 internal sealed class SheetEndpoints(
-    LedgerClient ledger, DriverAppService app, CardService cards, OcpiService ocpi)
+    LedgerClient ledger, DriverAppService app, CardService cards, OcpiService ocpi,
+    CompanyDevices devices)
 {
     /// <summary>Each key is a synced file, and a disk syncs several at once.</summary>
     private const int KeyWriters = 16;
@@ -36,6 +38,9 @@ internal sealed class SheetEndpoints(
     /// <summary>Two imports that compare at the same time would both add the same drivers.
     /// </summary>
     private readonly Lock _comparing = new();
+
+    /// <summary>The stations' reports for the comparison that holds the lock.</summary>
+    private IReadOnlyList<StationShown> _reported = [];
 
     public static void Map(
         ControlRoutes routes, Func<SheetEndpoints> self, ImportRun run, ChargerAdmission chargers)
@@ -104,10 +109,12 @@ internal sealed class SheetEndpoints(
                 $"Não foi possível ler o arquivo. Envie até {mebibytes} MiB.");
         }
 
+        IReadOnlyList<StationShown> reported = await devices.StationsAsync(context.RequestAborted);
         return await ChargerEndpoints.RunAsync(() => Database.RunLongAsync(() =>
         {
             lock (_comparing)
             {
+                _reported = reported;
                 return use(new Sheet(body.ToArray()), context);
             }
         }));
@@ -129,8 +136,9 @@ internal sealed class SheetEndpoints(
     }
 
     private StationSheet CompareStations(
-        Sheet sheet, SheetReport report, ChargerAdmission chargers) =>
-        new(sheet, report, ledger.State, chargers, app.Registry, ocpi.Bridge?.Context.Database);
+        Sheet sheet, SheetReport report, ChargerAdmission chargers) => new(
+        sheet, report, ledger.State, chargers, app.Registry, ocpi.Bridge?.Context.Database,
+        _reported);
 
     private DriverSheet CompareDrivers(Sheet sheet, SheetReport report, HttpContext context) => new(
         sheet, report, app, ledger.Wall.LocalTimeZone,

@@ -3,6 +3,7 @@ using System.Globalization;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Chargers;
 using Tomada.Node.Devices;
 using Tomada.Node.Roaming;
@@ -22,6 +23,7 @@ internal sealed class StationSheet
     private readonly SheetEvses _evses;
     private readonly Dictionary<string, ChargerConfig> _known;
     private readonly ILookup<EvseId, string> _served;
+    private readonly HashSet<EvseId> _servedByMqtt;
     private readonly Dictionary<string, string> _identities;
     private readonly Dictionary<EvseId, int> _lineOf = [];
 
@@ -30,11 +32,16 @@ internal sealed class StationSheet
 
     public StationSheet(
         Sheet sheet, SheetReport report, LedgerState state, ChargerAdmission chargers,
-        DeviceRegistry registry, Database? ocpi)
+        DeviceRegistry registry, Database? ocpi, IReadOnlyList<StationShown> reported)
     {
         (_report, _state, _chargers, _registry) = (report, state, chargers, registry);
         _known = chargers.ListChargers().ToDictionary(each => each.Station);
         _served = WantedCharger.StationsByEvse(_known.Values);
+        _servedByMqtt =
+        [
+            .. reported.Where(each => IsMqttStation(each.Id))
+                .SelectMany(each => each.Evses, (_, each) => each.Evse),
+        ];
         _identities = _known.ToDictionary(each => each.Key, each => each.Value.Id);
         _evses = new SheetEvses(state, registry.Company);
         Locations = new SheetLocations(state, registry.Company, report);
@@ -95,7 +102,7 @@ internal sealed class StationSheet
         SheetCell identity = rows[0][StationColumns.Station];
         string station = DeviceIdOf(identity);
         PublicKey? key = _chargers.FindKey(station);
-        string id = ClaimIdentity(identity, station, hasKey: key is not null);
+        string id = ClaimIdentity(identity, station);
         ChargerConfig? known = _known.GetValueOrDefault(station);
         List<ConnectorRow> connectors = _evses.Assign(rows, station, known);
         ImmutableArray<ChargerEvse> served = known?.Evses ?? [];
@@ -188,15 +195,18 @@ internal sealed class StationSheet
             evses.SelectMany(each => ChargerEvse.Codec.Encode(each));
     }
 
+    private bool IsMqttStation(string station) => !_known.ContainsKey(station)
+        && _registry.IsEnrolled(new(_registry.Company, DeviceKind.Station, station))
+        && _chargers.FindKey(station) is null;
+
     /// <summary>Returns the identity as the gateway spells it.</summary>
-    private string ClaimIdentity(SheetCell cell, string station, bool hasKey)
+    private string ClaimIdentity(SheetCell cell, string station)
     {
         cell.RequireText();
         bool isNew = _identities.TryAdd(station, cell.Value);
         string id = _identities[station];
-        bool isMqttStation = isNew && !hasKey
-            && _registry.IsEnrolled(new(_registry.Company, DeviceKind.Station, station));
-        if (isMqttStation || !string.Equals(id, cell.Value, StringComparison.OrdinalIgnoreCase))
+        if (IsMqttStation(station)
+            || !string.Equals(id, cell.Value, StringComparison.OrdinalIgnoreCase))
         {
             throw cell.Invalid(
                 $"Another station, '{id}', has the device ID {station}. Use another identity.",
@@ -213,7 +223,7 @@ internal sealed class StationSheet
         return id;
     }
 
-    /// <summary>A station may take a draft or a deleted EVSE, but none that works.</summary>
+    /// <summary>A station may take an EVSE that no other station or backend serves.</summary>
     private void ClaimEvse(ConnectorRow first, string identity, PublicKey? key, LocationId? at)
     {
         SheetCell cell = first.Row[StationColumns.Evse];
@@ -228,12 +238,23 @@ internal sealed class StationSheet
             : StationKeys.None;
         bool isFree = _served[first.Evse].FirstOrDefault() is { } server
             ? server == identity
-            : signer is not null && (signer == StationKeys.None || signer == key);
+            : signer == StationKeys.None
+                || (signer is not null && !_servedByMqtt.Contains(first.Evse));
         if (!isFree || (known is not null && known.Published.Location != at))
         {
             throw cell.Invalid(
                 $"{first.Evse} belongs to another station or location. Enter another ID.",
                 $"{first.Evse} pertence a outra estação ou a outro local. Informe outro ID.");
+        }
+
+        if (signer != StationKeys.None && signer != key)
+        {
+            _report.Warn(
+                "Some published charge points get a new signing key, as expected after a restore. "
+                + "A station that has the old key can no longer charge there.",
+                "Alguns pontos de recarga publicados recebem uma nova chave de assinatura, o que é "
+                + "esperado após uma restauração. Uma estação com a chave antiga não poderá mais "
+                + "fazer recargas neles.");
         }
     }
 }

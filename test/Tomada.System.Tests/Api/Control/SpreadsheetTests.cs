@@ -1,5 +1,8 @@
+using System.Net;
 using System.Text.Json;
 using Tomada.Api.Control;
+using Tomada.DeviceApi;
+using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Roaming;
 using Tomada.Ocpp;
@@ -96,6 +99,53 @@ public sealed class SpreadsheetTests : IAsyncLifetime
         await _control.SubmitAsync(draft, Stop);
         await ImportAsync("Station,EVSE\nC,br-aaa/draft");
         Assert.Equal("C", Assert.Single((await SearchAsync("draft")).Evses).Station);
+    }
+
+    [Fact]
+    public async Task A_row_takes_a_published_EVSE_only_while_no_enrolled_station_serves_it()
+    {
+        const string File = "Station,EVSE,Location,Password\nB,lost,Posto São João,old-secret";
+        await ImportAsync(Stations);
+        EvseId id = EvseId.Parse("br-aaa/lost");
+        JsonElement enrolled =
+            await _node.CallAsync("POST /devices", """{"kind":"station","id":"mqtt"}""");
+        string folder = Path.Combine(_node.DataDirectory, "..", "mqtt");
+        LinkOptions link = new()
+        {
+            Address = new(id.Company, DeviceKind.Station, "mqtt"),
+            Secret = enrolled.GetProperty("secret").GetString()!,
+            Broker = IPEndPoint.Parse(NodeEndpoints.TryLoad(_node.DataDirectory)!.Mqtt!),
+            Folder = folder,
+        };
+        await using Station station = new(
+            new StationOptions { Link = link, Evses = [new(id, 50_000)], CableFolder = folder },
+            new Progress<StationEvent>());
+        await _control.SubmitAsync(
+            new PutEvse(
+                id, LocationId.Parse("br-aaa/posto-sao-joao"), station.PublicKey,
+                [new(1, ConnectorStandard.Chademo, PowerType.Dc, 50_000)], s_tariff),
+            Stop);
+        using CancellationTokenSource unplugged = new();
+        Task running = station.RunAsync(unplugged.Token);
+        await Eventually.UntilAsync(
+            () => _control.StationsAsync(Stop), all => all.Any(each => each.Evses.Length > 0));
+        await unplugged.CancelAsync();
+        await running.ConfigureAwait(
+            ConfigureAwaitOptions.SuppressThrowing
+                | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        await RejectAsync(File, 2, "EVSE");
+
+        // A restore also leaves the EVSE on the ledger, with the key of an unknown station.
+        await _control.RevokeAsync("station", "mqtt", Stop);
+        await RejectAsync("Station,EVSE,Location,Address\nB,lost,Praia,Rua 1", 2, "Location");
+        Assert.Contains("new signing key", string.Concat((await PreviewAsync(File)).Warnings));
+        await ImportAsync(File);
+
+        ChargerConfig added = Gateway.Chargers.Single(each => each.Id == "B");
+        Assert.Equal(id, added.Evses.Single().Id);
+        Assert.Equal(ChargerPassword.HashOf("old-secret"), added.PasswordHash);
+        Assert.Equal("", await ChangesAsync(File));
+        Assert.Empty((await PreviewAsync(File)).Warnings);
     }
 
     [Fact]
