@@ -45,7 +45,7 @@ internal sealed partial class OldBlocks(
         return Due.In(NodeLimits.OldBlocksPeriod);
     });
 
-    /// <summary>Updates the height of the oldest kept block after a new snapshot.</summary>
+    /// <summary>Updates the height of the oldest kept block, once for each snapshot.</summary>
     internal void Consider()
     {
         if (store.Snapshots.ReadHeads() is not { Count: >= NodeLimits.SnapshotsKept } heads
@@ -60,9 +60,15 @@ internal sealed partial class OldBlocks(
             return;
         }
 
+        // These end by themselves, and a quiet network may write no further snapshot for months.
+        if (first <= store.Chain.KeptHeight || log.View.Height < first
+            || !HasHistory(first - 1, heads[0].Height))
+        {
+            return;
+        }
+
         _snapshot = heads[0].Height;
-        if (first > store.Chain.KeptHeight && heads.All(IsWhole)
-            && HasHistory(first - 1, _snapshot) && Before(first) is { } from)
+        if (heads.All(IsWhole) && Before(first) is { } from)
         {
             store.Snapshots.Sync();
             store.Chain.Keep(from);

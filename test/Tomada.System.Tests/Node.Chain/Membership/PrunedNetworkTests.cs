@@ -1,10 +1,7 @@
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
-using Tomada.Ledger;
-using Tomada.Node.Keys;
+using Tomada.Node.Common;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
-using Tomada.Primitives;
+using static Tomada.Node.Chain.Tests.Membership.MemberSteps;
 
 namespace Tomada.Node.Chain.Tests.Membership;
 
@@ -19,79 +16,56 @@ public sealed class PrunedNetworkTests
     public async Task A_new_node_joins_is_admitted_and_completes_a_quorum()
     {
         await using TestNetwork network = new(founders: 2, _clock);
+        MemberSteps steps = new(network, _clock);
         InProcessNode[] founders = [network.Add(), network.Add()];
         await network.StartAsync(Stop);
 
         // They connected before they had any block.
         Assert.False(Get<PeerNetwork>(founders[0]).KeepsAllBlocks(founders[1].Ledger.Self));
-        await PruneAsync(network, founders);
+        await steps.PruneAsync(founders);
 
-        // Members serve only a company that one of them has proposed.
-        InProcessNode joiner = network.Own(new InProcessNode(
-            network.CreateData(hasKeys: false), _clock));
-        CompanyId company = TestNetwork.CompanyAt(2);
-        using (NodeKeys keys = NodeKeys.Create(joiner.Data, company, TimeProvider.System))
-        using (NodeStore store = NodeStore.Open(joiner.Data))
-        {
-            ProposeMember admit = new(new MemberChange.Admit(
-                keys.SignedMember(company, $"Company {company.PartyId}")));
-            await SubmitAsync(network, founders[0], admit);
-            await SubmitAsync(network, founders[1], admit);
-            Get<NetworkActions>(founders[0]).Invite(founders[0].Ledger).WriteTo(store);
-        }
+        await JoinAndVoteAsync(network, founders);
+    }
 
-        joiner.Launch();
-        await network.TickDuringAsync(joiner.RunningAsync(Stop));
+    [Fact]
+    public async Task Three_members_prune_after_a_day_of_warnings_and_a_fourth_joins()
+    {
+        TimeSpan retention = TimeSpan.FromDays(NodeLimits.KeepBlocksDaysMin);
+        await using TestNetwork network = new(founders: 3, _clock);
+        MemberSteps steps = new(network, _clock);
+        InProcessNode[] founders =
+        [
+            .. Enumerable.Range(0, 3)
+                .Select(_ => network.Add(each => each with { KeepBlocksFor = retention })),
+        ];
+        await network.StartAsync(Stop);
+        await steps.WriteSnapshotsAsync(founders);
+
+        _clock.Advance(retention);
+        await steps.UntilAsync(() => founders.All(each => Reports(each, HealthCodes.LastFullLog)));
+        await network.SettleAsync();
+        Assert.All(founders, each => Assert.Equal(1, Get<NodeStore>(each).Chain.KeptHeight));
+
+        _clock.Advance(NodeLimits.LastCopyDelay);
+        await steps.UntilAsync(
+            () => founders.All(each => Get<NodeStore>(each).Chain.ReadBlock(2) is null));
+
+        await JoinAndVoteAsync(network, founders);
+    }
+
+    private async Task JoinAndVoteAsync(TestNetwork network, InProcessNode[] founders)
+    {
+        MemberSteps steps = new(network, _clock);
+        InProcessNode joiner =
+            await steps.AdmitAsync(TestNetwork.CompanyAt(founders.Length), founders[..2]);
         Assert.InRange(Get<NodeStore>(joiner).Chain.KeptHeight, 2, long.MaxValue);
-        await network.TickDuringAsync(
-            Eventually.UntilAsync(() => joiner.Ledger.State.Members.ContainsKey(company)));
 
-        // Both remaining members must agree about the leader, also across the ends of terms.
+        // All remaining members must agree about the leader, also across the ends of terms.
         await founders[1].StopAsync();
         for (int term = 0; term < 3; term++)
         {
             await network.AdvanceAsync(TimeSpan.FromSeconds(40));
-            await SubmitAsync(network, joiner, LedgerWorld.Site(company));
-        }
-    }
-
-    private static T Get<T>(InProcessNode node)
-        where T : notnull => node.Services.GetRequiredService<T>();
-
-    private static async Task SubmitAsync(TestNetwork network, InProcessNode node, Body body)
-    {
-        Task<TransactionResult> submitted = node.Ledger.SubmitAsync(body, Stop);
-        await network.TickDuringAsync(submitted);
-        TransactionResult result = await submitted;
-        Assert.True(result.IsApplied, result.Explain());
-    }
-
-    /// <summary>Writes two snapshots, and prunes the blocks below the first.</summary>
-    private async Task PruneAsync(TestNetwork network, InProcessNode[] nodes)
-    {
-        for (int block = 1; block <= 16; block++)
-        {
-            await network.AdvanceAsync(TimeSpan.FromSeconds(40));
-            await SubmitAsync(network, nodes[0], LedgerWorld.Site(nodes[0].Ledger.Self));
-            await network.SettleAsync();
-            if (block % 8 == 0)
-            {
-                Array.ForEach(nodes, each => Get<ReplicationLoop>(each).WriteSnapshotAtStop(1));
-            }
-        }
-
-        foreach (InProcessNode node in nodes)
-        {
-            (NodeStore store, ReplicationLoop loop) =
-                (Get<NodeStore>(node), Get<ReplicationLoop>(node));
-            long height = node.Ledger.State.Height;
-            await network.TickDuringAsync(
-                Eventually.UntilAsync(() => loop.Log.Newest?.Height >= height));
-            OldBlocks old = new(
-                node.Ledger, store, loop.Log, TimeSpan.Zero, _clock, NullLogger.Instance);
-            old.Consider();
-            await network.TickDuringAsync(old.RemoveAsync(Stop));
-            Assert.Null(store.Chain.ReadBlock(2));
+            await steps.SubmitAsync(joiner, LedgerWorld.Site(joiner.Ledger.Self));
         }
     }
 }

@@ -54,6 +54,27 @@ public sealed class OldBlocksTests
         Assert.InRange(node.Store.Snapshots.ReadHeads()[^1].Height, 3, long.MaxValue);
     }
 
+    [Fact]
+    public async Task Pruning_that_had_to_wait_does_not_need_another_snapshot()
+    {
+        using TempDirectory directory = new();
+        await using LoneNode node = new(directory.Path);
+        long firstNeeded = 1;
+        await KeepLessAsync(node, firstNeeded);
+        OldBlocks old = new(
+            node.Desk, node.Store, node.Published, TimeSpan.Zero, new Later(TimeSpan.FromDays(1)),
+            NullLogger.Instance)
+        {
+            FirstNeeded = () => firstNeeded,
+        };
+        old.Consider();
+        Assert.Equal(1, node.Store.Chain.KeptHeight);
+
+        firstNeeded = long.MaxValue;
+        old.Consider();
+        Assert.InRange(node.Store.Chain.KeptHeight, 2, long.MaxValue);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
