@@ -7,8 +7,8 @@ namespace Tomada.Api.Control;
 /// <param name="Without">The members that do not take part. Default: none.</param>
 /// <param name="AcceptLoss">Whether to record a break even if a quorum takes part, because decided
 /// blocks may be lost.</param>
-/// <param name="Force">Whether to continue although a member that would be removed is
-/// connected.</param>
+/// <param name="Force">Whether to continue although a member that would be removed is connected, or
+/// a connected node reports a later block.</param>
 /// <param name="MirrorHeight">The last block of the mirror whose blocks this node has imported. A
 /// restored sole member needs this or acceptLoss.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]

@@ -15,6 +15,12 @@ internal sealed record ChainView(long Height, ImmutableArray<CompanyId> Members)
     /// <summary>The latest block that the replication loop knows other members to have.</summary>
     public long NetworkHeight { get; init; }
 
+    /// <summary>
+    /// After a restore, the latest block that any connected node reports, because the members may
+    /// have changed. It is 0 once the node is current.
+    /// </summary>
+    public long ClaimedHeight { get; init; }
+
     /// <summary>Whether a transaction or a deadline is waiting for a block.</summary>
     public bool HasWork { get; init; }
 
@@ -58,7 +64,7 @@ internal sealed class ChainWatch(CompanyId self)
     /// <summary>What this node reports to its peers, as of the latest check.</summary>
     public Vitals Own { get; private set; } = Vitals.Starting;
 
-    /// <summary>The latest block that an honest member has. Thread-safe.</summary>
+    /// <summary>The latest block that this node should have. Thread-safe.</summary>
     public long NetworkHeight => Interlocked.Read(ref _networkHeight);
 
     public List<HealthFinding> Check(ChainView view)
@@ -90,7 +96,10 @@ internal sealed class ChainWatch(CompanyId self)
 
         // Members that a candidate cannot reach may still reach each other.
         int all = view.Members.Length;
-        if (!view.IsCandidate && missing.Count > Quorum.CrashesSurvived(all))
+        bool lacksQuorum = !view.IsCandidate && missing.Count > Quorum.CrashesSurvived(all);
+
+        // The members of an old block may have left since.
+        if (lacksQuorum && !IsJoining(view) && view.ClaimedHeight <= view.Height)
         {
             found.Add(new(
                 HealthCodes.NoQuorum,
@@ -100,21 +109,9 @@ internal sealed class ChainWatch(CompanyId self)
                 + "decided until enough members vote again."));
         }
 
-        if (_outdatedFor >= HealthLimits.Grace)
+        if (FindLag(view, lacksQuorum) is { } lag)
         {
-            found.Add(KeysOutdated(view));
-        }
-        else if (WhyStalled(view) is { } stalled)
-        {
-            found.Add(new(HealthCodes.ChainStalled, "", stalled));
-        }
-        else if (_behindFor >= HealthLimits.Grace)
-        {
-            found.Add(new(
-                HealthCodes.NodeBehind,
-                "",
-                $"This node is {Display.Count(NetworkHeight - view.Height, "block")} behind the "
-                + "other members, and serves old data until it has caught up."));
+            found.Add(lag);
         }
 
         return found;
@@ -135,6 +132,41 @@ internal sealed class ChainWatch(CompanyId self)
             .Select(each => each.Key),
     ];
 
+    private bool IsJoining(ChainView view) => view.Height == 0 && !view.Members.Contains(self);
+
+    /// <summary>Returns the main reason why this node lacks the newest block, if any.</summary>
+    private HealthFinding? FindLag(ChainView view, bool lacksQuorum)
+    {
+        if (_outdatedFor >= HealthLimits.Grace)
+        {
+            return KeysOutdated(view);
+        }
+
+        if (WhyStalled(view) is { } stalled)
+        {
+            return new(HealthCodes.ChainStalled, "", stalled);
+        }
+
+        if (IsJoining(view) && (lacksQuorum || _waitedFor >= HealthLimits.StalledAfter))
+        {
+            return new(
+                HealthCodes.NodeBehind,
+                self.Value,
+                "This node is joining the network, and has no block yet. It receives the chain "
+                + "once a member has voted for it. If the members prune old blocks, that takes "
+                + "about two minutes. After that, look for a discarded snapshot in the log.");
+        }
+
+        bool isRestored = view.ClaimedHeight > view.Height;
+        return isRestored || _behindFor >= HealthLimits.Grace
+            ? new(
+                HealthCodes.NodeBehind,
+                isRestored ? self.Value : "",
+                $"This node is {Display.Count(NetworkHeight - view.Height, "block")} behind the "
+                + "other members, and serves old data until it has caught up.")
+            : null;
+    }
+
     private HealthFinding KeysOutdated(ChainView view) => new(
         HealthCodes.KeysOutdated,
         "",
@@ -149,7 +181,9 @@ internal sealed class ChainWatch(CompanyId self)
         // The highest heights are skipped, because a Byzantine member can report any.
         long reported = view.Connected.Values.Select(each => each?.Height ?? 0).OrderDescending()
             .ElementAtOrDefault(Quorum.Faults(view.Members.Length));
-        Interlocked.Exchange(ref _networkHeight, Math.Max(view.NetworkHeight, reported));
+        Interlocked.Exchange(
+            ref _networkHeight,
+            Math.Max(view.NetworkHeight, Math.Max(reported, view.ClaimedHeight)));
         bool isStill = view.Height == _before.Height;
         bool hasStarted = view.Votes.Looks > 0;
         _waitedFor = Extend(
@@ -232,16 +266,16 @@ internal sealed class ChainWatch(CompanyId self)
                 + $"stays at block {view.Height}. Check its disk and the machine's load.";
         }
 
-        if (_waitedFor < HealthLimits.StalledAfter)
+        if (_waitedFor < HealthLimits.StalledAfter || IsJoining(view))
         {
             return null;
         }
 
-        if (view.Height == 0 && !view.Members.Contains(self))
+        if (view.ClaimedHeight > view.Height)
         {
-            return "This node has no block yet. A new company receives the chain once a member has "
-                + "voted for it. If the members prune old blocks, that takes about two minutes. "
-                + "After that, look for a discarded snapshot in the log.";
+            return $"This node was restored and stays at block {view.Height}, although a connected "
+                + $"node reports block {view.ClaimedHeight}. See 'Catch up after a restore' in "
+                + "docs/how-to/recover.md.";
         }
 
         return $"No block has followed block {view.Height} for {_waitedFor.TotalSeconds} s, "

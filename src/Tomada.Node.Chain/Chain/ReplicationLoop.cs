@@ -82,8 +82,7 @@ public sealed partial class ReplicationLoop
         _logger = logger;
         _inputs = inputs;
         Desk = desk;
-        desk.WhyPaused = () =>
-            recovery.Store.IsPaused(desk.State) ? RecoveryStore.RestoredText : null;
+        desk.WhyPaused = recovery.WhyPaused;
         desk.Archive = new ArchiveReader(store.History, store.Chain);
         desk.IsHalted = () => replicator.Halt is not null;
         Evidence = new EvidenceStore(store, wall);
@@ -186,7 +185,8 @@ public sealed partial class ReplicationLoop
                 replicator, store, self));
         return new ReplicationLoop(
             replicator, store, peers, wall, logger, metrics, desk, inputs, snapshots, start,
-            lostKey, new NetworkRecovery(replicator, recovery, desk, keys, inputs.Writer, wall),
+            lostKey,
+            new NetworkRecovery(replicator, recovery, desk, keys, peers, inputs.Writer, wall),
             new PublicLog(desk, keys, store, peers, wall, logger),
             new OutlookExchange(desk, keys.SignIdentity, peers, wall, logger));
     }

@@ -21,6 +21,9 @@ public interface IPeerChannel
     /// <summary>Members that do not answer.</summary>
     ImmutableSortedSet<CompanyId> Silent => [];
 
+    /// <summary>The last blocks that the connected nodes report.</summary>
+    PeerHeights Heights => new(ImmutableSortedDictionary<CompanyId, long>.Empty, TimeSpan.MaxValue);
+
     /// <summary>Returns whether a connected member reports that it keeps all blocks.</summary>
     bool KeepsAllBlocks(CompanyId member) => false;
 

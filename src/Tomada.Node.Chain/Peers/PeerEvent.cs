@@ -53,4 +53,6 @@ internal enum FrameKind : byte
 }
 
 /// <summary>The network this node belongs to and its newest state.</summary>
-internal sealed record Joined(NetworkId Network, Func<LedgerState> State, long RestrictedAt = 0);
+internal sealed record Joined(
+    NetworkId Network, Func<LedgerState> State, long RestrictedAt = 0,
+    Func<bool>? IsRestored = null);

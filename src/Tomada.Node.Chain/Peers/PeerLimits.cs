@@ -216,6 +216,12 @@ public static class PeerLimits
     /// </summary>
     public static readonly TimeSpan RestoredWaitMax = TimeSpan.FromSeconds(10);
 
+    /// <summary>
+    /// How long a quorum recovery waits after a start for other nodes to connect, and after a
+    /// connection for that node's height.
+    /// </summary>
+    public static readonly TimeSpan RecoveryWait = TimeSpan.FromSeconds(15);
+
     /// <summary>How long a stale copy is reported after it last tried to connect.</summary>
     public static readonly TimeSpan DuplicateReportedFor = TimeSpan.FromMinutes(10);
 

@@ -103,6 +103,9 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     /// <summary>Members that do not answer.</summary>
     public ImmutableSortedSet<CompanyId> Silent => [.. _links.Silent.Select(each => each.Company)];
 
+    /// <inheritdoc/>
+    public PeerHeights Heights => _links.Heights;
+
     /// <summary>Serves the peers that connect at the public URL.</summary>
     internal PeerTunnel Tunnel { get; }
 
@@ -161,8 +164,12 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     /// <param name="network">The hash of the genesis.</param>
     /// <param name="state">The newest state, from any thread.</param>
     /// <param name="restrictedAt">The audit counts as restricted below this height.</param>
-    public void EnterNetwork(Digest network, Func<LedgerState> state, long restrictedAt = 0) =>
-        _links.Enter(new Joined(new NetworkId(network), state, restrictedAt));
+    /// <param name="isRestored">Whether that state is from a restore, and may be out of date.
+    /// </param>
+    public void EnterNetwork(
+        Digest network, Func<LedgerState> state, long restrictedAt = 0,
+        Func<bool>? isRestored = null) =>
+        _links.Enter(new Joined(new NetworkId(network), state, restrictedAt, isRestored));
 
     /// <summary>Dials an endpoint that nobody announced, as an invitation names them.</summary>
     public void AddSeed(HostPort seed) =>

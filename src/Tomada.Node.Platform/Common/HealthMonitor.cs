@@ -44,12 +44,17 @@ internal sealed partial class HealthMonitor(
     /// <summary>The latest beginnings and ends of problems, oldest first.</summary>
     public ImmutableArray<HealthChange> Changes => _latest.Changes;
 
-    /// <summary>Returns the codes of the problems that make the node not ready.</summary>
+    /// <summary>
+    /// Returns the codes of the problems that make the node not ready. A node that is behind counts
+    /// only while it joins or is restored, and that problem has its company as the subject.
+    /// </summary>
     public string[] ListOutages() =>
     [
-        .. Problems.Select(each => each.Code).Where(code =>
-            code is HealthCodes.NoQuorum or HealthCodes.ChainStalled or HealthCodes.DiskHung
-                or HealthCodes.KeysOutdated),
+        .. from each in Problems
+           where each is { Code: HealthCodes.NodeBehind, Subject: not "" }
+               || each.Code is HealthCodes.NoQuorum or HealthCodes.ChainStalled
+                   or HealthCodes.DiskHung or HealthCodes.KeysOutdated
+           select each.Code,
     ];
 
     /// <summary>Runs all checks once, and logs what began and ended.</summary>

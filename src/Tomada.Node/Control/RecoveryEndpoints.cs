@@ -74,28 +74,28 @@ internal sealed class RecoveryEndpoints(
         NetworkRecovery recovery = Require();
         LedgerState state = ledger.State;
         ImmutableSortedSet<CompanyId> participants = ParticipantsOf(request, state, ledger.Self);
-        string connected = string.Join(
-            ", ", peers.Reachable.Where(state.Members.ContainsKey).Except(participants));
-        bool isQuorum = participants.Count >= Governance.QuorumOf(state.Members.Count);
-        if ((!isQuorum || request.AcceptLoss == true) && connected.Length > 0
-            && request.Force != true)
+        (bool acceptsLoss, bool isForced) = (request.AcceptLoss == true, request.Force == true);
+        bool isBreak = acceptsLoss || participants.Count < Governance.QuorumOf(state.Members.Count);
+        bool isPaused = recovery.Store.IsPaused(state);
+        PeerHeights heights = peers.Heights;
+        string? risk = SplitGuard.DescribeLaterBlocks(state.Height, heights)
+            ?? SplitGuard.DescribeLeftOut(state.Members.Keys.Except(participants), heights);
+        if (risk is not null && (isBreak || isPaused) && !isForced)
         {
-            throw ControlProblem.Unprocessable(
-                "These members are connected to this node, but would be left out of a break: "
-                + $"{connected}. That can split the network. Ask them to take part, or add --force "
-                + "if they refuse.");
+            throw ControlProblem.Unprocessable(risk);
         }
 
-        if (recovery.Store.IsPaused(state) && request.AcceptLoss != true
+        if (isPaused && !acceptsLoss
             && !recovery.Store.HasShippedBlocks && request.MirrorHeight != state.Height)
         {
             throw ControlProblem.Unprocessable(
-                $"This node was restored at block {state.Height}, and no other member can supply "
-                + "later blocks. Pass --mirror with an up-to-date copy from 'tomada audit mirror'. "
-                + "If there is none, pass --accept-loss to give up everything after that block.");
+                $"This node was restored at block {state.Height}, and knows no other member. If "
+                + "a company has joined since, wait until its node connects. Otherwise, pass "
+                + "--mirror with an up-to-date copy from 'tomada audit mirror'. If there is none, "
+                + "pass --accept-loss to give up everything after that block.");
         }
 
-        return await recovery.StartAsync(participants, request.AcceptLoss == true, stop)
+        return await recovery.StartAsync(participants, acceptsLoss, isForced, stop)
             ? Describe()
             : throw ControlProblem.NotReady("The node is switching its voting key. Try again.");
     }
@@ -127,7 +127,7 @@ internal sealed class RecoveryEndpoints(
     }
 
     private Task<RecoveryAnswer> SignAsync(Digest digest, CancellationToken stop) =>
-        Require().View!.Status.Draft?.Digest == digest
+        Describe().Plan?.Digest == digest
             ? StepAsync(new ReplicatorInput.SignRecovery(digest), stop)
             : throw ControlProblem.Unprocessable(
                 $"{digest} is not the current plan, so it was not signed. Run 'tomada network "
@@ -167,7 +167,10 @@ internal sealed class RecoveryEndpoints(
     private RecoveryAnswer Describe()
     {
         NetworkRecovery recovery = Require();
-        (RecoveryStatus now, LedgerState state) = recovery.View!;
+        RecoveryView view = recovery.View!;
+        (RecoveryStatus now, LedgerState state) = recovery.WhyNotSign(view) is { } risk
+            ? view with { Status = view.Status with { Draft = null, Problem = risk } }
+            : view;
         return new RecoveryAnswer(
             state.Height,
             state.Tip,

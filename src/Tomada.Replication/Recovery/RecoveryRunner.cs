@@ -26,6 +26,7 @@ internal sealed class RecoveryRunner(
     private readonly SortedDictionary<CompanyId, long> _positions = [];
     private ImmutableSortedSet<CompanyId> _reachable = [];
     private ReplicatorInput.Recover? _request;
+    private ImmutableArray<CompanyId> _membersAtRequest = [];
 
     // Null once this node has signed, until its operator starts over.
     private Offer? _own;
@@ -59,6 +60,7 @@ internal sealed class RecoveryRunner(
     public void Request(ReplicatorInput.Recover request, OutputBuilder output)
     {
         _request = request;
+        _membersAtRequest = [.. State.Members.Keys];
         _positions.Clear();
         bool isSigned = follower.Signed is { } signed && !request.IsBreak
             && signed.Proposal.Participants.SequenceEqual(request.Participants)
@@ -168,7 +170,10 @@ internal sealed class RecoveryRunner(
             && first.Applied.Digest == _signedLock;
         _offers.Clear();
         _approvals.Clear();
-        if (_request is null || isRecovered || (_own is null && !keptLockedBlock))
+
+        // The operator chose the participants among other members, and would now leave some out.
+        bool isOutdated = !State.Members.Keys.SequenceEqual(_membersAtRequest);
+        if (_request is null || isRecovered || isOutdated || (_own is null && !keptLockedBlock))
         {
             Cancel();
             return;

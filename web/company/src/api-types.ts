@@ -9291,7 +9291,7 @@ export interface components {
             without?: string[];
             /** @description Whether to record a break even if a quorum takes part, because decided blocks may be lost. */
             acceptLoss?: boolean;
-            /** @description Whether to continue although a member that would be removed is connected. */
+            /** @description Whether to continue although a member that would be removed is connected, or a connected node reports a later block. */
             force?: boolean;
             /**
              * Format: int64

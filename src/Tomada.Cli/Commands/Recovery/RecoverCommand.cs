@@ -54,7 +54,8 @@ internal sealed class RecoverCommand : Command
 
     private readonly Option<bool> _force = new("--force")
     {
-        Description = "Record a break even though a member that is left out is connected.",
+        Description = "Continue although a member that is left out is connected, or a connected "
+            + "node reports a later block. This can split the network.",
     };
 
     private readonly Option<Digest?> _acceptBreak = new("--accept-break")

@@ -107,7 +107,7 @@ internal sealed class RecoveryDialog(RecoveryClient node, bool isConfirmed, Time
             { PlanSigned: true } => $"Waiting for {awaited} to sign.",
             _ => $"Waiting for {awaited} to run 'tomada network recover' and catch up.",
         };
-        return now.Unreachable.Length == 0
+        return now.Unreachable.Length == 0 || now.Problem is not null
             ? waiting
             : $"{waiting} Not connected: {string.Join(", ", now.Unreachable)}. To leave a member "
                 + "out, use --without.";
@@ -119,8 +119,9 @@ internal sealed class RecoveryDialog(RecoveryClient node, bool isConfirmed, Time
         if (now.Participants.Length == 0)
         {
             throw UserException.Failed(now.Problem ?? now.Conflict?.Message
-                ?? "The recovery ended without a recovery block: it was canceled, or the node "
-                    + "restarted. Check 'tomada network status', and run the command again.");
+                ?? "The recovery ended without a recovery block: the members changed, it was "
+                    + "canceled, or the node restarted. Check 'tomada network status' before you "
+                    + "run the command again.");
         }
 
         if (now is { Plan: { } plan, PlanSigned: false })

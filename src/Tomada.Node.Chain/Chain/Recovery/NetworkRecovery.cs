@@ -3,6 +3,7 @@ using System.Threading.Channels;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
+using Tomada.Node.Peers;
 using Tomada.Primitives;
 using Tomada.Replication;
 
@@ -17,15 +18,32 @@ internal sealed class NetworkRecovery(
     RecoveryStore store,
     LedgerClient ledger,
     NodeKeys keys,
+    IPeerChannel peers,
     ChannelWriter<OwnInput> inputs,
     TimeProvider wall)
 {
     private volatile RecoveryView? _view;
+    private volatile bool _isForced;
 
     /// <summary>The progress as of the last write; null while the node repairs its chain.</summary>
     public RecoveryView? View => _view;
 
     public RecoveryStore Store => store;
+
+    /// <inheritdoc cref="ChainView.ClaimedHeight"/>
+    public long ClaimedHeight => store.IsRestored ? peers.Heights.Highest : 0;
+
+    private bool IsBehind => ClaimedHeight > ledger.State.Height;
+
+    /// <summary>Returns why the node accepts no transaction; null if it does.</summary>
+    public string? WhyPaused() => !store.IsPaused(ledger.State) ? null
+        : IsBehind ? "this node was restored from a backup and is fetching the later blocks"
+        : "this node was restored from a backup and is the only member, so it may lack decided "
+            + "blocks; run 'tomada network recover'";
+
+    /// <inheritdoc cref="SplitGuard.WhyNotSign"/>
+    public string? WhyNotSign(RecoveryView view) =>
+        _isForced ? null : SplitGuard.WhyNotSign(view.State.Height, view.Status, peers.Heights);
 
     /// <summary>Updates the view. The loop calls this when its outputs are on disk.</summary>
     public void Publish()
@@ -40,7 +58,8 @@ internal sealed class NetworkRecovery(
     /// <summary>Offers a new voting key to the participants. This is not binding yet.</summary>
     /// <returns>False if the node is still switching to another key.</returns>
     public async Task<bool> StartAsync(
-        ImmutableSortedSet<CompanyId> participants, bool isBreak, CancellationToken stop)
+        ImmutableSortedSet<CompanyId> participants, bool isBreak, bool isForced,
+        CancellationToken stop)
     {
         LedgerState state = ledger.State;
         KeyChange.VotingKey key =
@@ -50,7 +69,7 @@ internal sealed class NetworkRecovery(
             return false;
         }
 
-        store.Offered = key;
+        (store.Offered, _isForced) = (key, isForced);
         await StepAsync(new ReplicatorInput.Recover(participants, key, isBreak), stop);
         return true;
     }
@@ -75,12 +94,13 @@ internal sealed class NetworkRecovery(
     /// <summary>Lists the health problems that concern recovery.</summary>
     public IEnumerable<HealthFinding> Check()
     {
-        if (store.IsPaused(ledger.State))
+        if (store.IsPaused(ledger.State) && !IsBehind)
         {
             yield return new HealthFinding(
                 HealthCodes.RecoveryNeeded,
                 "",
-                "This node is the only member and was restored from a backup. It decides no block "
+                "This node was restored, and knows no other member. If a company has joined since "
+                    + "the backup, wait until its node connects. Otherwise, no block is decided "
                     + "until you run 'tomada network recover'.");
         }
 

@@ -13,10 +13,6 @@ namespace Tomada.Node.Chain.Recovery;
 /// </summary>
 internal sealed partial class RecoveryStore
 {
-    public const string RestoredText =
-        "this node was restored from a backup and is the only member, so it may lack decided "
-        + "blocks; run 'tomada network recover'";
-
     /// <summary>The meta row that <c>tomada restore</c> writes.</summary>
     public const string RestoredKey = "restored";
 
@@ -42,6 +38,10 @@ internal sealed partial class RecoveryStore
         set => _offered = value;
     }
 
+    /// <summary>Whether the node was restored, and no block has shown since that it is current.
+    /// </summary>
+    public bool IsRestored => _restored is not null;
+
     /// <summary>Whether the restore replayed the shipped blocks without a gap.</summary>
     public bool HasShippedBlocks => _restored.AsSpan().SequenceEqual("events"u8);
 
@@ -65,7 +65,7 @@ internal sealed partial class RecoveryStore
 
     /// <summary>Returns whether the node is a restored sole member, which must not vote.</summary>
     public bool IsPaused(LedgerState state) =>
-        _restored is not null && state.Members.Count == 1 && state.Members.ContainsKey(_self);
+        IsRestored && state.Members.Count == 1 && state.Members.ContainsKey(_self);
 
     /// <summary>Returns whether the node may sign with a voting key after this state.</summary>
     public bool MayUse(PublicKey key, LedgerState state) => !IsPaused(state) || key == Offered?.Key;
@@ -93,7 +93,7 @@ internal sealed partial class RecoveryStore
                 LogRecovered(block.Seal.Height, block.Digest, plan.Kind, plan.Removed);
             }
 
-            if (_restored is not null && IsCurrent(block))
+            if (IsRestored && IsCurrent(block))
             {
                 _restored = null;
                 batch = batch with { Also = batch.Also + (db => MetaRows.Remove(db, RestoredKey)) };

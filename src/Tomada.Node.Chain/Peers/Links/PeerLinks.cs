@@ -52,6 +52,25 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
         }
     }
 
+    /// <inheritdoc cref="IPeerChannel.Heights"/>
+    public PeerHeights Heights
+    {
+        get
+        {
+            PeerLink[] all = Volatile.Read(ref _all);
+            TimeSpan waited = all
+                .Where(each => each.Pulse.Vitals is null or { State: VoterState.Starting })
+                .Select(each => wall.GetUtcNow() - each.Since)
+                .Append(wall.GetElapsedTime(_started)).Min();
+            return new(
+                all.ToImmutableSortedDictionary(x => x.Company, x => x.Pulse.Vitals?.Height ?? 0),
+                waited);
+        }
+    }
+
+    /// <summary>Whether this company is new to the network, and has no block yet.</summary>
+    public bool IsJoining => _joined?.State().Height == 0 && !IsOnLedger(self);
+
     /// <summary>Members with a live stream; none before the network is entered.</summary>
     public ImmutableSortedSet<CompanyId> Reachable =>
         [.. Reached().Select(link => link.Company)];
@@ -283,8 +302,8 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
         _joined is { } joined && KnownCompanies.IsOnLedger(joined.State(), company);
 
     /// <summary>
-    /// Whether too few are connected whom the newest state here knows as members, for a quorum:
-    /// they may have left or rotated their keys since.
+    /// Whether the members may have changed since the newest state here: it is from a restore, or
+    /// too few of its members are connected for a quorum.
     /// </summary>
     public bool IsCutOff => _joined?.State() is { } state && IsCutOffBy(state);
 
@@ -315,7 +334,8 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
         {
             int here = _links.Values.Count(each => IsMemberOf(state, each.Member.Member))
                 + (state.Members.ContainsKey(self) ? 1 : 0);
-            return here < Governance.QuorumOf(state.Members.Count);
+            return here < Governance.QuorumOf(state.Members.Count)
+                || _joined?.IsRestored?.Invoke() == true;
         }
     }
 

@@ -42,8 +42,12 @@ internal sealed class PeerWatch(NodeConfig config, PeerLinks links, TimeProvider
     /// <summary>Sets what this node's heartbeats report.</summary>
     public void Report(Vitals own) => links.OwnVitals = own;
 
+    /// <summary>A joining node knows only the founders, who may have left long ago.</summary>
     public IEnumerable<HealthFinding> Check() =>
-        [.. Others(), .. ClockSkew.Explain(config.Company, Clocks()), .. Silent(), .. Alone()];
+    [
+        .. Others(), .. ClockSkew.Explain(config.Company, Clocks()),
+        .. links.IsJoining ? [] : Silent(), .. Alone(),
+    ];
 
     /// <summary>Records an announcement with another network name or code.</summary>
     public void HearOther(ReadOnlyMemory<byte> datagram)

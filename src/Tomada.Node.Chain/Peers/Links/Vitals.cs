@@ -1,6 +1,6 @@
 namespace Tomada.Node.Peers.Links;
 
-/// <summary>A node's report on itself in each heartbeat. Only health checks use it.</summary>
+/// <summary>A node's report on itself in each heartbeat. Consensus does not use it.</summary>
 /// <param name="Height">The height of its latest block.</param>
 /// <param name="State">Whether it can vote.</param>
 internal sealed record Vitals(long Height, VoterState State)

@@ -5,6 +5,7 @@ using Tomada.Node.Control;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
+using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
@@ -34,6 +35,12 @@ internal sealed class LedgerFeature(
     public override async Task<ReplicationLoop> StartAsync(CancellationToken cancellationToken)
     {
         await staff.Audit.UseNotesAsync(store.VoteLog.Notes);
+        if (IsRejoinedFounder())
+        {
+            // It is a quorum at the genesis, and would otherwise start a second chain.
+            store.Write(new StoreBatch { Also = VotingState.Forfeit });
+        }
+
         TimeSpan age = clock.GetUtcNow() - genesis.Draft.Time.ToDateTimeOffset();
         ReplicationLoop loop = ReplicationLoop.Open(
             genesis, settings.Config.Company, keys, store, peers, clock, logger, metrics,
@@ -44,7 +51,14 @@ internal sealed class LedgerFeature(
         // Any other clock may stand still, and the wait would then never end.
         client.SharesBlocks = NodeHost.IsMachineClock(clock);
         client.RestrictedAt = RestrictionRecord.Read(store);
-        peers.EnterNetwork(genesis.NetworkId, () => client.State, client.RestrictedAt);
+        peers.EnterNetwork(
+            genesis.NetworkId, () => client.State, client.RestrictedAt,
+            () => loop.Recovery.Store.IsRestored);
         return loop;
     }
+
+    /// <summary>A node that expects several founders got a genesis of one from a peer.</summary>
+    private bool IsRejoinedFounder() => store.Chain.TipHeight == 0
+        && settings.Config.Network.Founders > 1
+        && genesis.Draft.Founders is [var sole] && sole.Member.Company == settings.Config.Company;
 }

@@ -6,6 +6,7 @@ using Tomada.Node.Control.Duties;
 using Tomada.Node.Peers;
 using Tomada.Node.Peers.Links;
 using Tomada.Node.Storage;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -31,13 +32,16 @@ internal sealed class LedgerHealthFeature(
         health.Add(() => faults.Check(client.State, client.Now()));
         health.Add(() => duties.List(client.State, client.Now()));
         health.Add(() => VoteDuties.List(
-            client.State, client.Self, peers.Connected.Select(each => each.Member.Company),
-            network.Upgrade(client)));
+            client.State, client.Self, ListNotAhead(), network.Upgrade(client)));
         health.Add(() => RulesWatch.Check(client.State));
         health.Add(loop.CheckRules);
         client.ListOutages = monitor.ListOutages;
         return Task.CompletedTask;
     }
+
+    /// <summary>A company with later blocks may be a member already, and needs no vote.</summary>
+    private IEnumerable<CompanyId> ListNotAhead() => peers.Heights.Reported
+        .Where(each => each.Value <= loop.Desk.State.Height).Select(each => each.Key);
 
     private List<HealthFinding> CheckChain()
     {
@@ -47,6 +51,7 @@ internal sealed class LedgerHealthFeature(
         List<HealthFinding> found = chain.Check(new ChainView(state.Height, [.. state.Members.Keys])
         {
             NetworkHeight = loop.NetworkHeight,
+            ClaimedHeight = loop.Recovery.ClaimedHeight,
             HasWork = loop.HasWork,
             IsHalted = client.IsHalted() || !state.Edition.IsKnown,
             IsCandidate = !state.Members.ContainsKey(client.Self) && state.Proposals.Values.Any(

@@ -82,6 +82,33 @@ public sealed class ChainWatchTests
         Assert.Contains("once a member has voted", Assert.Single(Run(15)).Message);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void A_joining_node_reports_only_that_although_the_founders_have_left(int gone)
+    {
+        _view = new(0, [s_b, s_c]) { NetworkHeight = gone == 1 ? 7 : 0 };
+        Array.ForEach(((CompanyId[])[s_b, s_c])[..gone], Disconnect);
+
+        Assert.Equal(["node-behind br-aaa"], Keys(Run(1)));
+        Assert.Equal(["node-behind br-aaa"], Keys(Run(120)));
+    }
+
+    [Fact]
+    public void A_restored_node_is_behind_any_peer_and_does_not_blame_its_old_members()
+    {
+        _view = _view with { ClaimedHeight = 9 };
+        Disconnect(s_b);
+        Disconnect(s_c);
+
+        Assert.Equal(["node-behind br-aaa"], Keys(Run(1)));
+        Assert.Equal(9, _watch.NetworkHeight);
+        Assert.Equal(["chain-stalled "], Keys(Run(15)));
+
+        _view = _view with { Height = 9 };
+        Assert.Equal(["no-quorum "], Keys(Run(1)));
+    }
+
     [Fact]
     public void A_short_start_of_a_member_is_not_reported()
     {
