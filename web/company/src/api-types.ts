@@ -8824,6 +8824,8 @@ export interface components {
             price: null | components["schemas"]["LedgerCdrPrice"];
             /** @description The record of a penalty or a no-show fee. */
             fee: null | components["schemas"]["LedgerBrokenLeg"];
+            /** @description Why this company's node found that its no-show fee is not due: NO_EVIDENCE, OUTAGE, UNUSABLE, MOVED, CAME or REPLACED. Null otherwise, and at the eMSP. */
+            creditReason: null | string;
             /** @description The dispute, open or ended. */
             dispute: null | components["schemas"]["LedgerDispute"];
             /** @description The deadline for the next step of an open dispute. */
