@@ -2,7 +2,6 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Devices.Rows;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
 namespace Tomada.Billing.Tests.Cpo;
