@@ -38,8 +38,14 @@ internal sealed class JournalEndpoints(
         && !sources.MayLackSales(
             month.Plus(-1).EndIn(sources.History.State), month.EndIn(sources.History.State));
 
+    /// <summary>The journal reads up to the start of the next month, which must exist.</summary>
+    private static BillMonth ParseMonth(string text) =>
+        BillMonth.Parse(text) is { First.Year: < 9999 } month
+            ? month
+            : throw new FormatException($"The month {text} is too far in the future.");
+
     private BillMonth MonthOf(HttpContext context) =>
-        DriverBillEndpoints.Month.Parse(context, BillMonth.Parse, "a month such as 2026-12")
+        DriverBillEndpoints.Month.Parse(context, ParseMonth, "a month such as 2026-12")
         ?? _months.Current.Plus(-1);
 
     private async Task<JournalAnswer> SumAsync(HttpContext context)

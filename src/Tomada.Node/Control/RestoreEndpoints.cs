@@ -117,8 +117,8 @@ internal sealed class RestoreEndpoints(
             || store.History.From(HistoryPart.Entries) <= store.Chain.KeptHeight);
         return answer with
         {
-            IsCaughtUp = state.Height >= loop.NetworkHeight && hasHistory
-                && (state.Members.Count == 1 || !peers.Reachable.IsEmpty),
+            IsCaughtUp = state.Height >= Math.Max(loop.NetworkHeight, loop.Recovery.ClaimedHeight)
+                && hasHistory && (state.Members.Count == 1 || !peers.Reachable.IsEmpty),
             LostTrips =
             [
                 .. state.Trips.Values

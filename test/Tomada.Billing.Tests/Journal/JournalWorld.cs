@@ -3,6 +3,7 @@ using Tomada.Billing.Tests.World;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Devices.Rows;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
@@ -91,7 +92,14 @@ internal sealed class JournalWorld : IAsyncDisposable
     public async Task<LegId> MissAsync()
     {
         byte[] secret = Digest.Of(BitConverter.GetBytes(Now.UnixMs)).ToArray();
-        LegId leg = Network.Ledger.Reserve(EmspId, Evse, secret, cap: 2_000).Leg;
+        (LegId leg, Timestamp from) = Network.Ledger.Reserve(EmspId, Evse, secret, cap: 2_000);
+
+        // The device handlers store that the EVSE worked, without which the fee is credited.
+        Network.CpoNode.Store.Write(db =>
+        {
+            WatchRows.Begin(db, Now);
+            return WatchRows.Save(db, leg, new(from.Plus(TimeSpan.FromHours(2)), null));
+        });
         Network.Legs[leg] = new("ana", secret, false)
         {
             Plan = Network.EmspNode.Emsp.Plans.Of("ana")!

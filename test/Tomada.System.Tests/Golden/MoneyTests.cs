@@ -126,6 +126,8 @@ public class MoneyTests
         long height = (long)(await stored.Emsp.StatusAsync(Stop))["height"]!;
         await Eventually.UntilAsync(
             () => stored.Cpo.StatusAsync(Stop), status => (long)status["height"]! >= height);
+        Assert.False((bool)(await ControlAsync(stored.Cpo, "session-history"))["complete"]!);
+        await ControlAsync(stored.Cpo, "restore/confirmed", """{"compared":true}""");
         await Eventually.UntilAsync(
             () => ControlAsync(stored.Cpo, "session-history"), list => (bool)list["complete"]!);
 
@@ -142,12 +144,10 @@ public class MoneyTests
         Assert.Equal(members, await SumAsync(stored.Emsp, "purchases"));
         Assert.All(members, cents => Assert.True(cents > 0));
 
-        // The stored credit outside the ledger refunds half of a session.
-        JsonNode adjusted =
-            Assert.Single((await ControlAsync(stored.Cpo, "cdrs")).Items("adjusted"));
-        JsonNode detail =
-            await ControlAsync(stored.Cpo, $"session-history/detail?id={adjusted["id"]}");
-        Assert.Equal($"{detail["session"]!["billed"]}", $"{adjusted["remaining"]}");
+        // The stored credit outside the ledger lowers a fee to 1.10.
+        JsonNode detail = await ControlAsync(
+            stored.Cpo, $"session-history/detail?id={stored.Facts["fees"].Text("lowered")}");
+        Assert.Equal(110, (int)detail["session"]!["billed"]!["amount"]!);
         Assert.Equal(0, CountRows(Path.Combine(stored.Emsp.Data, "drivers.db"), "bill_lines"));
 
         Task<int[]> SumAsync(Company company, string account) =>

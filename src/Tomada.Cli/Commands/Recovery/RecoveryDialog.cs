@@ -50,7 +50,7 @@ internal sealed class RecoveryDialog(RecoveryClient node, bool isConfirmed, Time
             Console.WriteLine($"  {_plan.Digest}");
         }
 
-        Console.WriteLine("The voting key has changed, so make a new backup now.");
+        Console.WriteLine("The voting key has changed. Make a backup, unless the node does so.");
     }
 
     private static void Show(RecoveryPlanAnswer plan)

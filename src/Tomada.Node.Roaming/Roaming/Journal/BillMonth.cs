@@ -25,13 +25,10 @@ internal readonly record struct BillMonth(DateOnly First)
     public static BillMonth Of(LedgerState state, Timestamp time) =>
         Parse(CalendarMonths.LastEnded(state.Edition, ZoneOf(state), time)).Plus(1);
 
-    /// <exception cref="FormatException">The text is not a month such as 2026-12 or 202612, or no
-    /// month follows it.</exception>
+    /// <exception cref="FormatException">The text is not a month such as 2026-12 or 202612.
+    /// </exception>
     public static BillMonth Parse(string text) =>
-        DateOnly.ParseExact(text, [Pattern, "yyyyMM"], CultureInfo.InvariantCulture)
-            is { Year: < 9999 } first
-            ? new(first)
-            : throw new FormatException($"The month {text} is too far in the future.");
+        new(DateOnly.ParseExact(text, [Pattern, "yyyyMM"], CultureInfo.InvariantCulture));
 
     public BillMonth Plus(int months) => new(First.AddMonths(months));
 

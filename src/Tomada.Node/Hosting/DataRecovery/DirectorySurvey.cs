@@ -18,6 +18,7 @@ internal sealed class DirectorySurvey(string directory, List<string> findings)
     [
         HealthCodes.NoQuorum, HealthCodes.RecoveryNeeded, HealthCodes.RecoveryConflict,
         HealthCodes.KeysOutdated, HealthCodes.DuplicateNode, HealthCodes.StandbyNotReady,
+        HealthCodes.NodeBehind, HealthCodes.ChainStalled,
     ];
 
     /// <summary>Reads from a node.db, which is often the damaged file.</summary>

@@ -393,7 +393,8 @@ internal sealed class RecoverPlanner(DataFacts facts)
                 .. credentials is [] ? [] : Confirmations,
                 new("Check each held payment with your bank before 'tomada company bank release', "
                     + "and each held invoice before you use --not-issued."),
-                new("Make a new backup."),
+                Run("See what came back and what to compare.", "restore status"),
+                new("Make a new backup, unless the node makes its own."),
                 Again,
             ],
         };
