@@ -76,11 +76,12 @@ postgres:
   authoritySecret: {}
 
 backup:
-  # An existing PersistentVolumeClaim on other storage than the node's. With a passphrase, the node
-  # ships its changes there every second, and writes a backup every day.
+  # Whether the node ships its changes to the claim every second, and writes a backup every day.
+  ship: false
+  # An existing PersistentVolumeClaim on other storage than the node's.
   claim: ""
   passphraseSecret: {}
-  # Whether a CronJob writes the backups instead. The node then ships nothing.
+  # Whether a CronJob writes nightly backups. A node that ships needs none.
   enabled: false
   schedule: "0 3 * * *"
   keep: 7

@@ -64,7 +64,7 @@ securityContext:
 
 {{/* Not empty if the node itself writes to the backup claim. */}}
 {{- define "tomada.ships" -}}
-{{- with .Values.backup }}{{ if and .claim .passphraseSecret (not .enabled) }}true{{ end }}{{ end }}
+{{- if .Values.backup.ship }}true{{ end }}
 {{- end }}
 
 {{/* The volumes of a Job that works on the node's data. */}}

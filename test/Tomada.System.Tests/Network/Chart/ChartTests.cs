@@ -177,7 +177,7 @@ public sealed class ChartTests
         public async Task ShipAsync()
         {
             Array.ForEach(Directory.GetFiles(pods.ClaimOf("backups")), File.Delete);
-            JsonNode set = await UpgradeAsync("backup.enabled=false");
+            JsonNode set = await UpgradeAsync("backup.enabled=false", "backup.ship=true");
             await using OutsideProcess node = await pods.StartAsync(set);
             await pods.AwaitProbesAsync(set, node, s_probes);
             await Eventually.UntilAsync(
