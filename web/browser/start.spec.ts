@@ -298,6 +298,8 @@ test('a company that follows the server guide survives the loss of its disk', as
     await expect(page.getByRole('heading', { name: 'Aratu can be restored' })).toBeVisible();
     expect(await readdir(company.data)).toEqual([]);
     await glance(page, 'the plan of a restore');
+    await expect(page.getByRole('radio', { name: /^The old server stopped/ })).not.toBeChecked();
+    await page.getByRole('radio', { name: /^The old server stopped/ }).check();
     await button(page, 'Restore company').click();
     await page.getByRole('link', { name: 'Open dashboard' }).click();
     await expect(page.getByRole('link', { name: 'Revenue R$2.00' })).toBeVisible();

@@ -112,7 +112,7 @@ internal static class StartCommand
         catch (UserException rejected)
         {
             await Console.Error.WriteLineAsync(
-                $"tomada: The ledger waits for 'tomada network recover'. {rejected.Message}");
+                $"tomada: The ledger was not resumed. {rejected.Message} See 'tomada doctor'.");
         }
 
         return true;

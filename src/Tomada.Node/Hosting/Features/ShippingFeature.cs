@@ -12,7 +12,7 @@ namespace Tomada.Node.Hosting.Features;
 /// <summary>Ships local events to the directory of <c>backup.shipTo</c>.</summary>
 internal sealed class ShippingFeature(
     NodeSettings settings,
-    LedgerClient ledger,
+    ReplicationLoop loop,
     PeerNetwork peers,
     CpoService cpo,
     EmspService emsp,
@@ -57,7 +57,10 @@ internal sealed class ShippingFeature(
         await shipper.RunAsync(stop);
     }
 
-    private bool IsSoleMember() => ledger.State.Members.Count == 1;
+    /// <summary>Blocks that may be outdated must not pass for the whole chain in a second restore.
+    /// </summary>
+    private bool IsSoleMember() => loop.Desk.State.Members.Count == 1
+        && loop.Recovery.Store is not { IsRestored: true, HasShippedBlocks: false };
 
     private static void StopRecording(string data)
     {

@@ -85,12 +85,7 @@ public static class CompanySetup
         catch (Exception failure) when (hasWritten || failure is not UserException)
         {
             // Initialize rejects before it writes, for example if another process was first.
-            foreach (string path in Directory.GetFileSystemEntries(directory).Except(before))
-            {
-                PrivateFiles.DeleteDirectory(path);
-                File.Delete(path);
-            }
-
+            RemoveAllBut(directory, before);
             throw;
         }
     }
@@ -100,11 +95,23 @@ public static class CompanySetup
         SetupForm form, SetupOptions options, TimeProvider wall, ILogger logger,
         CancellationToken stop)
     {
-        RestorePlan plan = await SetupBackups.RestoreAsync(form, options, wall, stop);
-        SetupResponse response = form.Until is null
-            ? new()
-            : await InviteAsync(options.Directory, options.Draft, null, wall, logger);
-        return response with { Restore = plan };
+        string[] before = Directory.GetFileSystemEntries(options.Directory);
+        bool isInstalled = false;
+        try
+        {
+            RestorePlan plan = await SetupBackups.RestoreAsync(
+                form, options, wall, () => isInstalled = true, stop);
+            SetupResponse response = form.Until is null
+                ? new()
+                : await InviteAsync(options.Directory, options.Draft, null, wall, logger);
+            return response with { Restore = plan };
+        }
+        catch when (isInstalled)
+        {
+            // The node would otherwise start with the old server's addresses.
+            RemoveAllBut(options.Directory, before);
+            throw;
+        }
     }
 
     /// <summary>Applies the variables, which can move the node's listeners.</summary>
@@ -113,6 +120,15 @@ public static class CompanySetup
         EnvironmentSettings.ReadProcess())
         ? effective
         : throw UserException.Configuration($"A TOMADA_ variable is invalid: {why}");
+
+    private static void RemoveAllBut(string directory, string[] kept)
+    {
+        foreach (string path in Directory.GetFileSystemEntries(directory).Except(kept))
+        {
+            PrivateFiles.DeleteDirectory(path);
+            File.Delete(path);
+        }
+    }
 
     private static async Task<SetupResponse> InviteAsync(
         string directory, NodeConfig config, string? administrator, TimeProvider wall,

@@ -51,7 +51,8 @@ internal static class SetupBackups
     /// <summary>Plans a restore, and performs it if the form confirms that plan's time.</summary>
     /// <exception cref="SetupRejectedException">Nothing was changed.</exception>
     public static async Task<RestorePlan> RestoreAsync(
-        SetupForm form, SetupOptions options, TimeProvider wall, CancellationToken stop)
+        SetupForm form, SetupOptions options, TimeProvider wall, Action installed,
+        CancellationToken stop)
     {
         string directory = ReadPath(form.BackupDirectory, options);
         string passphrase = form.Passphrase?.Trim() ?? "";
@@ -97,6 +98,7 @@ internal static class SetupBackups
         }
 
         shown = Describe(await recovery.PerformAsync(stop), recovery);
+        installed();
         Protect(options.Directory, directory, passphrase, config => MoveHere(config, options));
         return shown;
     }

@@ -2,8 +2,12 @@ using System.Net;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using Tomada.Cli.Commands;
+using Tomada.Common;
+using Tomada.Ledger;
 using Tomada.Node.Backup;
+using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
+using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Staff;
@@ -168,6 +172,46 @@ public sealed class CompanySetupTests : IDisposable
         // For a moment after a backup, the events are older than it, and the page offers a choice.
         async Task<string> PlanAsync() =>
             $"{(await PostAsync(HttpStatusCode.OK))["restore"]!["until"]}";
+    }
+
+    [Theory]
+    [InlineData("backup")]
+    [InlineData("events")]
+    public async Task A_second_restore_knows_no_more_about_the_chain_than_the_first(string mark)
+    {
+        const string Any = "127.0.0.1:0";
+        await StartAsync(Options("--http", Any, "--peer", Any, "--mqtt", Any));
+        _form["backup"] = true;
+        await PostAsync(HttpStatusCode.OK);
+        await _server;
+        await using InProcessNode node = new(_data.Path);
+        await node.StartAsync(Stop);
+        string backup = await AwaitBackupAsync(node);
+        await node.Ledger.SubmitAsync(new CancelTrip(new TripId(Digest.Zero)), Stop);
+        await node.StopAsync();
+        using (NodeStore store = NodeHost.OpenStore(_data.Path))
+        {
+            MetaRecord restored = new(RecoveryStore.RestoredKey, Encoding.ASCII.GetBytes(mark));
+            store.Write(db => MetaRows.Write(db, restored));
+        }
+
+        // A restore begins a new generation.
+        Array.ForEach(Directory.GetDirectories(_backups.Path), PrivateFiles.DeleteDirectory);
+        await node.StartAsync(Stop);
+        EventShipper shipper = node.Services.GetRequiredService<Started<EventShipper>>().Require();
+        await Eventually.UntilAsync(() => shipper.ShippedUntil is not null);
+        await node.StopAsync();
+
+        using TempDirectory again = new();
+        Ended ended = await InProcessCommand.RunAsync(
+            [
+                "restore", backup, "--data", again.Path, "--events", _backups.Path,
+                "--passphrase-file", Path.Combine(_data.Path, "keys", "backup-passphrase"),
+            ],
+            Stop);
+        Assert.True(ended.ExitCode == 0, ended.Errors);
+        using NodeStore second = NodeHost.OpenStore(again.Path);
+        Assert.Equal(mark, Encoding.ASCII.GetString(second.ReadMeta(RecoveryStore.RestoredKey)!));
     }
 
     [Theory]

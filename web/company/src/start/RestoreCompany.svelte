@@ -16,21 +16,22 @@
   let plan = $state.raw<Plan | null>(null);
   let choices = $state.raw<NonNullable<Plan['choices']>>([]);
   let use = $state<string | null>(null);
-  let review = $state(false);
+  // It has no default, because a wrong answer can split the ledger.
+  let review = $state<boolean | null>(null);
   let stage = $state<'form' | 'sending' | 'starting' | 'started'>('form');
   let problem = $state.raw<Problem | null>(null);
   let failure = $state.raw<unknown>(null);
 
   function startOver() {
-    [plan, choices, use, review] = [null, [], null, false];
+    [plan, choices, use, review] = [null, [], null, null];
   }
 
   async function submit(event: SubmitEvent) {
     event.preventDefault();
     [stage, problem, failure] = ['sending', null, null];
     try {
-      const { restore, signInCode } =
-        await restoreCompany(secret, { ...form, use, review, until: plan?.until ?? null });
+      const { restore, signInCode } = await restoreCompany(
+        secret, { ...form, use, review: review ?? false, until: plan?.until ?? null });
       choices = restore.choices ?? choices;
       plan = restore.choices ? null : restore;
       await (signInCode === null ? (stage = 'form') : signIn(signInCode));
@@ -104,7 +105,12 @@
           <p class="note">{$t('restore.unused', { source: visible(source) })}</p>
         {/each}
         {#if !plan.suspends}
-          <label><input type="checkbox" bind:checked={review} /> {$t('restore.review')}</label>
+          <Choice text={$t('restore.current')} hint={$t('restore.current.hint')}>
+            <input type="radio" name="review" required value={false} bind:group={review} />
+          </Choice>
+          <Choice text={$t('restore.review')} hint={$t('restore.review.hint')}>
+            <input type="radio" name="review" required value={true} bind:group={review} />
+          </Choice>
         {/if}
         {#if plan.suspends || review}<p class="note">{$t('restore.suspends')}</p>{/if}
         <p>{$t('restore.holds')}</p>

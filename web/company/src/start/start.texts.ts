@@ -162,8 +162,17 @@ export const t = texts({
     '{source} is not used. Any changes that only it has are lost too.',
     '{source} não será usado. As alterações que só existem nele também serão perdidas.',
   ],
-  'restore.review': [
-    'The old server kept running after that time', 'O servidor antigo continuou funcionando depois desse horário',
+  'restore.current': ['The old server stopped at that time', 'O servidor antigo parou nesse horário'],
+  'restore.current.hint': [
+    'No company joined later, and no auditor has later blocks. If you are the only member, the ledger '
+    + 'continues from here.',
+    'Nenhuma empresa entrou depois, e nenhum auditor tem blocos posteriores. Se você é o único membro, '
+    + 'o livro-razão continua daqui.',
+  ],
+  'restore.review': ['It ran longer, or I am not sure', 'Ele funcionou por mais tempo, ou não tenho certeza'],
+  'restore.review.hint': [
+    'The node waits for later blocks, so that the ledger cannot split.',
+    'O nó aguarda os blocos posteriores, para que o livro-razão não se divida.',
   ],
   'restore.suspends': [
     'Stations, cards and staff are suspended until you confirm them, because you may have revoked '
