@@ -48,6 +48,8 @@ public class CompanyTests
             () => ControlAsync(stored.Cpo, "sessions"), running => running.AsArray().Count == 1);
 
         Assert.True((bool)(await ControlAsync(stored.Cpo, "restore"))["isComplete"]!);
+        Assert.False((bool)(await ControlAsync(stored.Cpo, "session-history"))["complete"]!);
+        await ControlAsync(stored.Cpo, "restore/confirmed", """{"compared":true}""");
         await StoredResponses.AssertSameAsync(stored, stored.Cpo);
         await AssertCardIsDeliveredAsync(stored, backend);
         await using OcppCharger charger = await stored.ConnectChargerAsync();
