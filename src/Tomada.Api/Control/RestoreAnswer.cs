@@ -24,6 +24,8 @@ namespace Tomada.Api.Control;
 /// </param>
 /// <param name="HeldSessions">The number of sessions that wait for review because of a gap.</param>
 /// <param name="Partners">The roaming partners whose CDRs and invoices to compare.</param>
+/// <param name="IsPaused">Whether the node is the only member, and waits to be told how its ledger
+/// continues.</param>
 public sealed record RestoreAnswer(
     DateTimeOffset? RestoredAt,
     DateTimeOffset? DataAt,
@@ -38,7 +40,8 @@ public sealed record RestoreAnswer(
     DataGapAnswer[]? Gaps = null,
     long RecoveredSales = 0,
     int HeldSessions = 0,
-    string[]? Partners = null);
+    string[]? Partners = null,
+    bool IsPaused = false);
 
 /// <summary>A time in which the node may have made local changes that it no longer has.</summary>
 /// <param name="From">The time of the data that was left; null if none was, or if it is unknown.

@@ -138,6 +138,11 @@ internal static class RestoreReview
         }
 
         Console.WriteLine("\nHeld");
+        if (status.IsPaused)
+        {
+            List("The ledger, which may lack its newest blocks.", ["See 'tomada doctor'."]);
+        }
+
         List(Suspended(status, "Suspended until you run 'tomada restore confirm'"), status.Devices);
         WriteStaff(status);
         Row($"Sessions that may be lost or already invoiced: {status.HeldSessions}.",
@@ -158,7 +163,7 @@ internal static class RestoreReview
         Console.WriteLine("\nTo compare");
         Row("Local changes are lost, and totals for this time are incomplete:", true,
             Array.ConvertAll(open, Describe),
-            "Look in your stations' and backends' records for sessions that the list lacks.");
+            "Look in your stations' and backends' records for missing or incomplete sessions.");
         string[] partners = status.Partners ?? [];
         if (partners is not [])
         {

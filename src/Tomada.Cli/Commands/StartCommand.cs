@@ -51,7 +51,7 @@ internal static class StartCommand
     private static async Task RunAsync(ParseResult parsed, string directory, CancellationToken stop)
     {
         bool isNew = CompanySetup.IsNeeded(directory);
-        bool isRestored = false;
+        bool isComplete = false;
         if (isNew)
         {
             SetupOptions options = InitCommand.PrepareSetup(parsed, directory);
@@ -59,7 +59,7 @@ internal static class StartCommand
             {
                 BackupDirectory = parsed.GetValue(s_backups)?.FullName ?? options.BackupDirectory,
             };
-            isRestored = await SetupServer.RunAsync(options, Announce, TimeProvider.System, stop);
+            isComplete = await SetupServer.RunAsync(options, Announce, TimeProvider.System, stop);
         }
         else if (InitCommand.NodeOptions.Any(each => parsed.GetResult(each) is { Implicit: false }))
         {
@@ -80,7 +80,7 @@ internal static class StartCommand
 
             return true;
         });
-        if (isRestored)
+        if (isComplete)
         {
             await OnceStartedAsync(node, () => TryResumeAsync(directory, stop));
         }

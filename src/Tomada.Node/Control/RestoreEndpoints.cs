@@ -119,6 +119,7 @@ internal sealed class RestoreEndpoints(
         {
             IsCaughtUp = state.Height >= Math.Max(loop.NetworkHeight, loop.Recovery.ClaimedHeight)
                 && hasHistory && (state.Members.Count == 1 || !peers.Reachable.IsEmpty),
+            IsPaused = loop.Recovery.Store.IsPaused(state),
             LostTrips =
             [
                 .. state.Trips.Values

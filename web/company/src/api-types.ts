@@ -8676,6 +8676,11 @@ export interface components {
             heldSessions: number;
             /** @description The roaming partners whose CDRs and invoices to compare. */
             partners: null | string[];
+            /**
+             * @description Whether the node is the only member, and waits to be told how its ledger continues.
+             * @default false
+             */
+            isPaused: boolean;
         };
         /** @description The price of a session or a no-show fee under a retail plan, after any credit. */
         Retail: {

@@ -101,7 +101,8 @@ internal sealed class NetworkRecovery(
                 "",
                 "This node was restored, and knows no other member. If a company has joined since "
                     + "the backup, wait until its node connects. Otherwise, no block is decided "
-                    + "until you run 'tomada network recover'.");
+                    + "until you run 'tomada network recover'"
+                    + (store.HasShippedBlocks ? "." : " with --mirror or --accept-loss."));
         }
 
         if (_view?.Status.Conflict is { } conflict)

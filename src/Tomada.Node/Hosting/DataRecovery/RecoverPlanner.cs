@@ -416,7 +416,8 @@ internal sealed class RecoverPlanner(DataFacts facts)
                     + "remaining operators run:",
                     "network recover"),
                 HealthCodes.RecoveryNeeded => Run(
-                    "Resume the ledger, with --mirror if you have an audit mirror.",
+                    "Resume the ledger. Add --mirror if you have an audit mirror, or "
+                    + "--accept-loss if the command asks for it.",
                     "network recover"),
                 DirectoryFacts.Starting => Run(
                     "See why the node has not finished starting.", "network status"),

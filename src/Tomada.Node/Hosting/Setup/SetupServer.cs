@@ -33,7 +33,7 @@ public sealed class SetupServer
     /// <param name="announce">Receives the link, without which the form is rejected.</param>
     /// <param name="wall">The wall clock.</param>
     /// <param name="stop">Cancels the set-up.</param>
-    /// <returns>Whether the company was restored.</returns>
+    /// <returns>Whether the company was restored from a copy that has all its changes.</returns>
     public static async Task<bool> RunAsync(
         SetupOptions options, Action<string> announce, TimeProvider wall, CancellationToken stop)
     {
@@ -151,7 +151,7 @@ public sealed class SetupServer
             if (response.SignInCode is not null)
             {
                 // The listener finishes this response before it stops.
-                _created.SetResult(response.Restore is not null);
+                _created.SetResult(response.Restore is { Suspends: false });
             }
 
             return response;

@@ -44,6 +44,10 @@ public sealed class RestoredFounderTests : IAsyncLifetime
         await RestoreAsync();
         using ControlClient control = ControlClient.Open(_founder.Data);
         RecoveryClient founder = new(control);
+        Assert.True((await control.RestoreAsync(Stop)).IsPaused);
+        Assert.Contains(
+            (await control.StatusAsync(Stop)).Health,
+            each => each.Message.EndsWith("or --accept-loss.", StringComparison.Ordinal));
         await founder.StartAsync(new(AcceptLoss: true), Stop);
 
         _partner.Launch();
@@ -56,6 +60,7 @@ public sealed class RestoredFounderTests : IAsyncLifetime
         RecoveryClient[] both = [founder, new(other)];
         await Task.WhenAll(both.Select(ResumeAsync));
         await _steps.SubmitAsync(_partner, LedgerWorld.Site(_partner.Ledger.Self));
+        Assert.False((await control.RestoreAsync(Stop)).IsPaused);
     }
 
     [Fact]

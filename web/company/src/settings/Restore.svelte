@@ -67,8 +67,9 @@
     {@const partners = found.partners ?? []}
     {@const stations = ofKind(devices, 'station')}
     {@const cars = ofKind(devices, 'car')}
-    {#each gaps as { from, until, isBrief } (until)}
-      {@const times = { from: $when(from ?? until, 'minute'), until: $when(until, 'minute') }}
+    {@const open = gaps.filter((each) => !each.isCompared)}
+    {#each open.length > 0 ? open : gaps.slice(-1) as { from, until, isBrief } (until)}
+      {@const times = { from: $when(from ?? until, 'full'), until: $when(until, 'full') }}
       {@const known = isBrief ? 'gap.brief' : 'gap'}
       <p class="note">{$t(from === null ? 'gap.unknown' : known, times)}</p>
     {:else}
@@ -78,7 +79,7 @@
       <section class="card" aria-labelledby="back">
         <h2 id="back">{$t('back')}</h2>
         <ul class="rows">
-          <li>{$t(found.isCaughtUp ? 'ledger' : 'catchingUp')}</li>
+          <li>{$t(found.isPaused ? 'ledger.copy' : found.isCaughtUp ? 'ledger' : 'catchingUp')}</li>
           {@render linked('sales', recoveredSales, '#/sessions', 'toSessions')}
           {@render linked('trips', lostTrips.length, '#/search', 'toSearch', lostTrips)}
           {@render linked('purchases', lostSessions.length, '#/search', 'toSearch', lostSessions)}
@@ -87,21 +88,23 @@
       <section class="card" aria-labelledby="held">
         <h2 id="held">{$t('held')}</h2>
         <ul class="rows">
+          {@render linked('paused', Number(found.isPaused ?? false), '#/settings/health', 'toHealth')}
           {@render suspended('stations', stations.length, stations)}
           {@render suspended('cars', cars.length, cars)}
           {@render suspended('cards', Number(found.areCardsSuspended), [])}
-          {@render linked('staff', staff.length, '#/settings/users', 'toUsers', staff)}
+          {#if staff.length > 0}<li>{@render about('staff', staff.length, staff)}</li>{/if}
           {@render linked('sessions', heldSessions, '#/sessions?show=review', 'toReview')}
           {@render linked('payments', 1, '#/finance/pay', 'toPayments')}
           {@render linked('invoices', 1, '#/finance/invoices', 'toInvoices')}
         </ul>
       </section>
     {/if}
-    {#if gaps.some((each) => !each.isCompared)}
+    {#if open.length > 0}
       <section class="card" aria-labelledby="compare">
         <h2 id="compare">{$t('compare')}</h2>
         <ul class="rows">
           {@render linked('records', 1, '#/sessions', 'toSessions')}
+          {@render linked('changes', Number(open.some((each) => !each.isBrief)), '#/locations', 'toLocations')}
           {@render linked('partners', partners.length, '#/finance/partners', 'toPartners', partners)}
           <li class="actions spread">
             {@render about('finish', 1, [])}

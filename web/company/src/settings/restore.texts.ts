@@ -14,7 +14,12 @@ export const t = texts({
     'Local data from before {until} was lost.', 'Dados locais anteriores a {until} foram perdidos.',
   ],
   back: ['Came back', 'Recuperado'],
-  ledger: ['The node has the newest blocks of the ledger.', 'O nó tem os blocos mais recentes do livro-razão.'],
+  ledger: ['The node has caught up with the ledger.', 'O nó está em dia com o livro-razão.'],
+  'ledger.copy': ['The ledger is as the copy had it.', 'O livro-razão está como na cópia.'],
+  paused: [
+    'The ledger accepts no changes, because it may lack its newest blocks.',
+    'O livro-razão não aceita alterações, porque podem faltar os blocos mais recentes.',
+  ],
   catchingUp: [
     'The node is still catching up, so this list may grow.',
     'O nó ainda está se atualizando, e esta lista pode crescer.',
@@ -66,8 +71,15 @@ export const t = texts({
   ],
   compare: ['To compare', 'A conferir'],
   records: [
-    'Look in your stations’ and backends’ records for sessions that the list lacks, and bill them by hand.',
-    'Procure nos registros das estações e dos backends as sessões que faltam na lista e cobre-as manualmente.',
+    'Look in your stations’ and backends’ records for missing or incomplete sessions, and bill those '
+    + 'outside Tomada.',
+    'Procure nos registros das estações e dos backends sessões ausentes ou incompletas e cobre-as fora do Tomada.',
+  ],
+  changes: [
+    'Add the drivers, cards and stations of that time again. If you are the only member, also check your '
+    + 'locations and tariffs.',
+    'Cadastre de novo os motoristas, cartões e estações desse período. Se você é o único membro, confira '
+    + 'também os locais e as tarifas.',
   ],
   partners: [
     'Ask your roaming partners for their CDRs of that time, and invoice the missing ones by hand.',
@@ -81,7 +93,8 @@ export const t = texts({
   ],
   toSessions: ['Show sessions', 'Ver sessões'],
   toSearch: ['Search by ID', 'Buscar por ID'],
-  toUsers: ['Show users', 'Ver usuários'],
+  toHealth: ['Show how to resume', 'Ver como retomar'],
+  toLocations: ['Show locations', 'Ver locais'],
   toReview: ['Review sessions', 'Revisar sessões'],
   toPayments: ['Show payments', 'Ver pagamentos'],
   toInvoices: ['Show invoices', 'Ver faturas'],

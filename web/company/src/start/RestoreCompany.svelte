@@ -33,6 +33,7 @@
       const { restore, signInCode } = await restoreCompany(
         secret, { ...form, use, review: review ?? false, until: plan?.until ?? null });
       choices = restore.choices ?? choices;
+      use ??= choices.length === 1 ? choices[0]?.source ?? null : null;
       plan = restore.choices ? null : restore;
       await (signInCode === null ? (stage = 'form') : signIn(signInCode));
     } catch (cause) {
@@ -102,7 +103,8 @@
         <h2 id="plan">{$t('restore.plan', { name: visible(plan.name ?? '') })}</h2>
         <p role="status"><strong>{$t('restore.lost', { time: $when(plan.until, 'full') })}</strong></p>
         {#each plan.unused ?? [] as source (source)}
-          <p class="note">{$t('restore.unused', { source: visible(source) })}</p>
+          {@const isDirectory = choices.some((each) => each.source.startsWith(`${source}/`))}
+          <p class="note">{$t(isDirectory ? 'restore.noEvents' : 'restore.unused', { source: visible(source) })}</p>
         {/each}
         {#if !plan.suspends}
           <Choice text={$t('restore.current')} hint={$t('restore.current.hint')}>

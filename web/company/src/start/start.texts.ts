@@ -162,6 +162,10 @@ export const t = texts({
     '{source} is not used. Any changes that only it has are lost too.',
     '{source} não será usado. As alterações que só existem nele também serão perdidas.',
   ],
+  'restore.noEvents': [
+    'This directory has no usable changes after that backup.',
+    'Este diretório não tem alterações utilizáveis posteriores a esse backup.',
+  ],
   'restore.current': ['The old server stopped at that time', 'O servidor antigo parou nesse horário'],
   'restore.current.hint': [
     'No company joined later, and no auditor has later blocks. If you are the only member, the ledger '
@@ -171,8 +175,10 @@ export const t = texts({
   ],
   'restore.review': ['It ran longer, or I am not sure', 'Ele funcionou por mais tempo, ou não tenho certeza'],
   'restore.review.hint': [
-    'The node waits for later blocks, so that the ledger cannot split.',
-    'O nó aguarda os blocos posteriores, para que o livro-razão não se divida.',
+    'The node waits for later blocks, so that the ledger cannot split. If you are the only member and have '
+    + 'no audit mirror, you then give them up, and the public log records a break.',
+    'O nó aguarda os blocos posteriores, para que o livro-razão não se divida. Se você é o único membro e '
+    + 'não tem um espelho de auditoria, terá de abrir mão deles, e o log público registra uma ruptura.',
   ],
   'restore.suspends': [
     'Stations, cards and staff are suspended until you confirm them, because you may have revoked '
