@@ -16,9 +16,9 @@ internal static class PowerLimitCommands
         """
         Limit the power that a location's stations draw together.
 
-        The gateway shares the power equally among the charging cars, through OCPP charging
-        profiles. A station that has not accepted a profile counts at its full power. Give --kw,
-        --amps or both. The node must be running.
+        The gateway shares the power among the cars that can use it, through OCPP charging
+        profiles. A station counts from its first connection, at its full power until it accepts a
+        profile. Give --kw, --amps or both. The node must be running.
 
         Example: tomada ocpp set-power-limit --data aratu br-aaa/posto-1 --amps 63
         """;
@@ -133,7 +133,9 @@ internal static class PowerLimitCommands
         {
             string?[] remarks =
             [
-                each.IsLimited ? null : "counted at full power",
+                each is { IsLimited: false, AllowedW: 0 } ? "not counted until it connects" : null,
+                each is { IsLimited: false, AllowedW: > 0 } ? "counted at full power" : null,
+                each.IsWaiting == true ? "a car waits for power" : null,
                 each.IsConnected ? null : "offline",
                 each.MeasuredW is null ? null : "ignores its limit, counted as measured",
                 each.Error is null ? null : $"did not accept its limit: {each.Error}",

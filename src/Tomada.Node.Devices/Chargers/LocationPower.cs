@@ -168,11 +168,13 @@ public static class LocationPower
     {
         string folder = Gateway.FolderOf(Path.GetDirectoryName(file)!, charger.Station);
         PowerState state = PowerState.Read(folder);
+        ChargerSeen? seen = ChargerSeen.Read(folder);
+        bool isCounted = state.HasProfile || seen is { HasConnected: true };
+        bool isOnline = seen?.IsOnline(TimeProvider.System.GetUtcNow()) == true;
         PowerShareAnswer share = new(
-            charger.Id, state.CountedW(charger.PowerMaxW) + (state.ExcessW ?? 0),
-            state.HeldW is not null,
-            ChargerSeen.Read(folder)?.IsOnline(TimeProvider.System.GetUtcNow()) == true,
-            state.Error, state.MeasuredW);
+            charger.Id, isCounted ? state.CountedW(charger.PowerMaxW) + (state.ExcessW ?? 0) : 0,
+            state.HeldW is not null, isOnline, state.Error, state.MeasuredW,
+            isOnline && state.HeldW == 0 && seen!.HasCar ? true : null);
         return (share, PhaseLoad.Of(charger, state));
     }
 }

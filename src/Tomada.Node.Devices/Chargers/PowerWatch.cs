@@ -7,8 +7,8 @@ using Tomada.Ocpp;
 namespace Tomada.Node.Chargers;
 
 /// <summary>
-/// Reports the locations whose power limit is not kept. It reads the gateway's files, so it also
-/// works with a separate gateway.
+/// Reports the locations whose power limit is not kept, or where a car waits because of a station
+/// that cannot be controlled. It reads the gateway's files, so it also works with a separate one.
 /// </summary>
 internal sealed class PowerWatch(string dataDirectory)
 {
@@ -40,21 +40,24 @@ internal sealed class PowerWatch(string dataDirectory)
     private static HealthFinding? Check(PowerLimitAnswer limit)
     {
         bool isAbove = limit.AllowedW > limit.LimitW || limit.PhaseAllowedW > limit.PhaseLimitW;
-        if (!isAbove && limit.Chargers.All(each => each.MeasuredW is null))
-        {
-            return null;
-        }
-
         string causes =
             string.Concat(limit.Chargers.Select(CauseOf).OfType<string>().Take(NamedMax));
-        return new HealthFinding(
+        HealthFinding Report(string problem) => new(
             HealthCodes.PowerLimit, limit.Location,
-            $"The gateway cannot enforce the power limit of {limit.Location}. {causes}"
-            + "See 'tomada ocpp power-limits'.");
+            $"{problem} {causes}See 'tomada ocpp power-limits'.");
+        if (isAbove || limit.Chargers.Any(each => each.MeasuredW is not null))
+        {
+            return Report($"The gateway cannot enforce the power limit of {limit.Location}.");
+        }
+
+        return causes != "" && Array.Find(limit.Chargers, each => each.IsWaiting == true) is { } car
+            ? Report($"A car at {car.Charger} waits for power that other stations hold.")
+            : null;
     }
 
     private static string? CauseOf(PowerShareAnswer share) => share switch
     {
+        { AllowedW: 0 } => null,
         { MeasuredW: { } watts } => $"{share.Charger} ignores its limit and draws {watts} W. ",
         { IsConnected: false } => $"{share.Charger} is offline. ",
         { IsLimited: false } or { Error: not null } => $"{share.Charger} rejects its limit. ",

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Tomada.Ocpp;
 
@@ -41,6 +42,14 @@ public sealed record ChargerSeen(
 
     /// <summary>How often <see cref="HeardAt"/> is updated.</summary>
     internal static TimeSpan HeardStep { get; } = TimeSpan.FromMinutes(1);
+
+    [JsonIgnore]
+    public bool HasConnected => HeardAt != default;
+
+    /// <summary>Whether a connector's last status shows a car, in either version of OCPP.</summary>
+    [JsonIgnore]
+    public bool HasCar => (Connectors ?? []).Any(each =>
+        each.Status is "Preparing" or "Charging" or "SuspendedEV" or "SuspendedEVSE" or "Occupied");
 
     /// <summary>Reads the record. Returns null for a station that has never connected.</summary>
     public static ChargerSeen? Read(string folder, Action<string>? warn = null)

@@ -28,7 +28,7 @@ internal sealed class ChargerManager
         _transfers = new TransferOrders(parts);
         Connectors = connectors;
         Availability = new AvailabilityOrders(parts);
-        Power = new ChargerPower(parts, WantsPower, FindStandby);
+        Power = new ChargerPower(parts, WantsPower, StandbyOf);
         parts.HeldW = () => Power.HeldW;
         parts.Profile.Rebooted = () =>
         {
@@ -247,11 +247,10 @@ internal sealed class ChargerManager
         }
     }
 
-    private PowerStandby FindStandby() => Numbers.Max(connector => connector switch
+    private PowerStandby StandbyOf(ChargerEvse evse) => evse.Connectors.Max(at => at switch
     {
-        _ when HasSession(connector) => PowerStandby.FullCar,
-        _ when Connectors.StatusOf(connector)?.State == ConnectorState.Preparing =>
-            PowerStandby.Preparing,
+        _ when HasSession(at) => PowerStandby.FullCar,
+        _ when Connectors.StatusOf(at)?.State == ConnectorState.Preparing => PowerStandby.Preparing,
         _ => PowerStandby.NoCar,
     });
 

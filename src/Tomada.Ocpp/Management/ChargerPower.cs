@@ -29,9 +29,10 @@ public sealed record PowerState(
 /// <summary>Sends power limits to one station, and tracks the most that it can draw.</summary>
 /// <param name="parts">The charging station's shared state.</param>
 /// <param name="wantsPower">Whether a car at an EVSE would take power.</param>
-/// <param name="standby">Returns the station's claim while no car would.</param>
+/// <param name="standby">Returns an EVSE's claim while its car would not.</param>
 internal sealed class ChargerPower(
-    ChargerParts parts, Func<ChargerEvse, bool> wantsPower, Func<PowerStandby> standby)
+    ChargerParts parts, Func<ChargerEvse, bool> wantsPower,
+    Func<ChargerEvse, PowerStandby> standby)
 {
     /// <summary>IEC 61851 cannot signal a lower current to a car.</summary>
     public const int AcCurrentMinA = 6;
@@ -46,11 +47,13 @@ internal sealed class ChargerPower(
     private volatile PowerState _state = PowerState.Read(parts.Folder, parts.Odd);
     private volatile PowerLimit? _limit;
     private MeasuredDraw _draw = DrawOf(PowerState.Read(parts.Folder));
+    private volatile PowerNeed _need = new();
     private long? _repeatedAt;
     private long? _failedAt;
     private int _boots;
     private int _isSending;
     private volatile bool _hasAskedForAmperes;
+    private volatile bool _hasReconnected;
 
     public string Charger => parts.Config.Id;
 
@@ -59,6 +62,14 @@ internal sealed class ChargerPower(
 
     /// <inheritdoc cref="PowerState.HeldW"/>
     public long? HeldW => _state.HeldW;
+
+    /// <summary>
+    /// A station counts from its first connection. While it is empty, that waits for the clearing
+    /// of its old profiles, so that the other stations do not lose their power for those seconds.
+    /// </summary>
+    public bool IsCounted => HasProfile || (parts.Profile.Seen.HasConnected
+        && (!parts.Profile.Has(Leftover.Profiles)
+            || parts.Config.Evses.Any(each => standby(each) != PowerStandby.NoCar)));
 
     private bool IsControllable
     {
@@ -80,21 +91,28 @@ internal sealed class ChargerPower(
     {
         (PowerState state, int voltageV) = (_state, limit.VoltageV);
         ChargerEvse[] busy = [.. parts.Config.Evses.Where(wantsPower)];
+        PowerStandby[] claims = [.. parts.Config.Evses.Select(standby)];
         long maxW = parts.Config.PowerMaxW;
 
         // With a limit for each transaction, every EVSE takes an equal part of the station's share.
         int count = CountOf(state.IsPerEvse);
         long stepW = (state.IsAmperes == true ? WattsPerAmpere(voltageV) : StepW) * count;
-        long carW = AcCurrentMinA * (Phases == 0 ? ThreePhases : Phases) * voltageV;
+        long carW = AcCurrentMinA * GridAmpereW(voltageV);
         long MinW(int cars) => ((carW * cars) + stepW - 1) / stepW * stepW;
+        bool isConfirmed = state.IsConfirmed && !_hasReconnected && !MayChangeUnit(limit);
+
+        // Otherwise, a car can use its whole limit with less than the share.
+        bool showsNeed = count == 1 && !(Phases == 0 && state.IsAmperes == true);
         return new PowerUser(
             maxW, state.IsPerEvse ? maxW : busy.Sum(each => (long)each.PowerMaxW), busy.Length,
-            MinW(count), stepW, state.CountedW(maxW), state.IsConfirmed && !MayChangeUnit(limit),
+            MinW(count), stepW, state.CountedW(maxW), isConfirmed,
             IsControllable && state.MeasuredW is null)
         {
             Load = PhaseLoad.Of(parts.Config, state),
             AllCarsMinW = MinW(busy.Length),
-            Standby = standby(),
+            ConnectedMinW = MinW(claims.Count(each => each != PowerStandby.NoCar)),
+            NeedW = showsNeed ? _need.For(busy.Length, maxW) : null,
+            Standby = claims.Max(),
             ExcessW = state.ExcessW ?? 0,
         };
     }
@@ -139,6 +157,12 @@ internal sealed class ChargerPower(
                 return;
             }
 
+            TimeSpan now = parts.Wall.GetElapsedTime(0);
+            if (PowerNeed.DrawOf(sample, Phases, limit.VoltageV) is { } drawW)
+            {
+                _need = _need.After(connector, now, drawW, heldW, GridAmpereW(limit.VoltageV));
+            }
+
             // With watts alone, the voltage may be just the default. DC is not the grid's current.
             bool hasAmperes = Phases > 0 && (_state.IsAmperes == true || limit.PhaseA is not null);
             long voltageV = limit.VoltageV * PhaseLoad.Of(parts.Config, _state).Spread;
@@ -146,9 +170,7 @@ internal sealed class ChargerPower(
             (powerW, currentW) = (Plausible(powerW), Plausible(currentW));
             if ((powerW ?? currentW) is not null)
             {
-                _draw = _draw.After(
-                    connector, new(parts.Wall.GetElapsedTime(0), powerW ?? 0, currentW ?? 0),
-                    heldW);
+                _draw = _draw.After(connector, new(now, powerW ?? 0, currentW ?? 0), heldW);
             }
         }
 
@@ -162,16 +184,18 @@ internal sealed class ChargerPower(
     {
         lock (_gate)
         {
-            _draw = _draw.Keep(inUse);
+            (_draw, _need) = (_draw.Keep(inUse), _need.Keep(inUse));
             Save(_state);
         }
     }
 
+    /// <summary>Some stations drop their profile with the connection, so it is sent again.
+    /// </summary>
     public void Connected()
     {
         lock (_gate)
         {
-            _failedAt = null;
+            (_failedAt, _hasReconnected) = (null, true);
         }
     }
 
@@ -316,7 +340,7 @@ internal sealed class ChargerPower(
             }
 
             // Stored first: if the response is lost, the station may have either limit.
-            (before, boots) = (_state, _boots);
+            (before, boots, _hasReconnected) = (_state, _boots, false);
             Save(before with
             {
                 HeldW = before.HeldW is { } heldW ? Math.Max(heldW, sentW) : null,
@@ -344,6 +368,8 @@ internal sealed class ChargerPower(
     }
 
     private int CountOf(bool isPerEvse) => isPerEvse ? parts.Config.Evses.Length : 1;
+
+    private long GridAmpereW(int voltageV) => (Phases == 0 ? ThreePhases : Phases) * voltageV;
 
     private long WattsPerAmpere(int voltageV) =>
         Phases == 0 ? Math.Max(DcVoltageMaxV, ThreePhases * voltageV) : Phases * voltageV;

@@ -44,6 +44,15 @@ public static class ManagementLimits
     /// <summary>The same for a low limit, in W.</summary>
     public const int MeterErrorW = 100;
 
+    /// <summary>What cars that leave power unused keep above their draw, in percent.</summary>
+    public const int HeadroomPercent = 12;
+
+    /// <summary>The same for a low draw, in mA.</summary>
+    public const int HeadroomMa = 1_500;
+
+    /// <summary>The current that a charging car gets before empty stations get any, in A.</summary>
+    public const int PreferredCurrentA = 16;
+
     /// <summary>Maximum length of a station's existing password.</summary>
     public const int PasswordLengthMax = 128;
 

@@ -20,6 +20,12 @@ internal sealed record PowerUser(
     /// <summary>The lowest power at which all its cars can charge, if that is more.</summary>
     public long AllCarsMinW { get; init; }
 
+    /// <summary>The same with the cars that are connected, but do not charge.</summary>
+    public long ConnectedMinW { get; init; }
+
+    /// <summary>What its charging cars can use, if its readings show that.</summary>
+    public long? NeedW { get; init; }
+
     /// <summary>Why it may need power soon, although no car charges.</summary>
     public PowerStandby Standby { get; init; }
 
@@ -51,8 +57,7 @@ internal static class PowerAllocator
 {
     /// <summary>
     /// Returns each station's share. A station that cannot be controlled keeps what it has. The
-    /// others get their minimum first, because some end a transaction that starts without power.
-    /// Cars share the rest equally, and idle stations get what the cars cannot use.
+    /// steps below give out the rest, each from what the earlier ones have left.
     /// </summary>
     public static long[] Share(PowerLimit limit, IReadOnlyList<PowerUser> users)
     {
@@ -68,23 +73,40 @@ internal static class PowerAllocator
             .OrderByDescending(at => users[at].HeldW)];
         int[] idle = [.. all.Where(at => users[at].Cars == 0)
             .OrderByDescending(at => users[at].Standby)];
-        int[] charging = Serve([.. all.Except(idle)], users, shares, Fits);
-        Serve(charging, users, shares, Fits, isForAllCars: true);
-        Serve([.. idle.Where(at => users[at].Standby != PowerStandby.NoCar)], users, shares, Fits);
+        int[] empty = [.. idle.Where(at => users[at].Standby == PowerStandby.NoCar)];
+        int[] charging = Serve([.. all.Except(idle)], users, shares, Fits, each => each.MinW);
+        Serve(charging, users, shares, Fits, each => each.AllCarsMinW);
+        int[] parked = Serve([.. idle.Except(empty)], users, shares, Fits, each => each.MinW);
+        Serve([.. charging, .. parked], users, shares, Fits, each => each.ConnectedMinW);
 
-        // To serve only some empty stations would slow every car, and the next may come to another.
-        long[] withIdle = [.. shares];
-        shares = Serve(idle, users, withIdle, Fits).Length == idle.Length ? withIdle : shares;
-
-        // A measured excess never takes a minimum away. It counts twice, because the station that
-        // causes it may not follow its own part of the reduction.
+        // A measured excess never takes a car's minimum away. It counts twice, because the station
+        // that causes it may not follow its own part of the reduction.
         IEnumerable<long> Measured(long[] tried) =>
             Loads(users, [.. tried.Select((share, at) => share + (2 * users[at].ExcessW))]);
         long[] bounds = [.. Measured(shares).Zip(most, Math.Max)];
         bool FitsMeasured(long[] tried) =>
             Fits(tried) && Measured(tried).Zip(bounds).All(x => x.First <= x.Second);
-        shares = FillPhases(charging, users, shares, FitsMeasured);
-        return FillPhases(Serve(idle, users, shares, FitsMeasured), users, shares, FitsMeasured);
+        void Raise(int[] group, Func<PowerUser, long> mostW) =>
+            shares = FillPhases(group, users, shares, FitsMeasured, mostW);
+
+        Raise(charging, each => Math.Min(NeededW(each), PreferredW(each)));
+
+        // Some stations end a transaction that starts without power. But more than one such minimum
+        // would cost the cars too much of the power that they are seen to use.
+        Serve([.. empty.Take(1)], users, shares, FitsMeasured, each => each.MinW);
+        if (charging.Any(at => users[at].NeedW > shares[at]))
+        {
+            Raise(charging, NeededW);
+        }
+
+        int[] ready = Serve(empty, users, shares, FitsMeasured, each => each.MinW);
+        Raise(charging, NeededW);
+
+        // Some cars do not start with the minimum.
+        Raise(parked, PreferredW);
+        Raise(charging, WantedW);
+        Raise([.. parked, .. ready], WantedW);
+        return shares;
     }
 
     /// <summary>
@@ -114,14 +136,13 @@ internal static class PowerAllocator
     /// <summary>Gives stations their minimum in order, and returns those that have it.</summary>
     private static int[] Serve(
         int[] group, IReadOnlyList<PowerUser> users, long[] shares, Func<long[], bool> fits,
-        bool isForAllCars = false)
+        Func<PowerUser, long> minW)
     {
         List<int> served = [];
         foreach (int at in group)
         {
             (PowerUser user, long before) = (users[at], shares[at]);
-            long minW = isForAllCars ? user.AllCarsMinW : user.MinW;
-            shares[at] = Math.Max(before, Math.Min(minW, WantedW(user)));
+            shares[at] = Math.Max(before, Math.Min(minW(user), RoundDown(user, user.MaxW)));
             if (fits(shares))
             {
                 served.Add(at);
@@ -137,19 +158,21 @@ internal static class PowerAllocator
 
     /// <summary>One full phase does not limit the stations that are known to use another.</summary>
     private static long[] FillPhases(
-        int[] group, IReadOnlyList<PowerUser> users, long[] shares, Func<long[], bool> fits) =>
+        int[] group, IReadOnlyList<PowerUser> users, long[] shares, Func<long[], bool> fits,
+        Func<PowerUser, long> mostW) =>
         group.GroupBy(at => users[at].Load.GridPhase)
             .Where(each => each.Key is not null).OrderBy(each => each.Key)
             .Aggregate(
-                Fill(group, users, shares, fits),
-                (filled, phase) => Fill([.. phase], users, filled, fits));
+                Fill(group, users, shares, fits, mostW),
+                (filled, phase) => Fill([.. phase], users, filled, fits, mostW));
 
     /// <summary>Raises a group's shares to the highest equal power per car that fits.</summary>
     private static long[] Fill(
-        int[] group, IReadOnlyList<PowerUser> users, long[] shares, Func<long[], bool> fits)
+        int[] group, IReadOnlyList<PowerUser> users, long[] shares, Func<long[], bool> fits,
+        Func<PowerUser, long> mostW)
     {
         long low = 0;
-        long high = group.Select(at => WantedW(users[at])).DefaultIfEmpty().Max();
+        long high = group.Select(at => mostW(users[at])).DefaultIfEmpty().Max();
         while (low < high)
         {
             long level = low + ((high - low + 1) / 2);
@@ -164,17 +187,23 @@ internal static class PowerAllocator
             foreach (int at in group)
             {
                 PowerUser user = users[at];
-                long fairW = Math.Min(level * Math.Max(1, user.Cars), WantedW(user));
-                raised[at] = Math.Max(shares[at], fairW - (fairW % user.StepW));
+                long fairW = Math.Min(level * Math.Max(1, user.Cars), mostW(user));
+                raised[at] = Math.Max(shares[at], RoundDown(user, fairW));
             }
 
             return raised;
         }
     }
 
-    private static long WantedW(PowerUser user)
-    {
-        long wantedW = user.Cars > 0 ? user.DemandW : user.MaxW;
-        return wantedW - (wantedW % user.StepW);
-    }
+    private static long WantedW(PowerUser user) => user.Cars > 0 ? user.DemandW : user.MaxW;
+
+    private static long NeededW(PowerUser user) =>
+        Math.Min(WantedW(user), user.NeedW + user.StepW - 1 ?? long.MaxValue);
+
+    private static long PreferredW(PowerUser user) => Math.Min(
+        WantedW(user),
+        Math.Max(user.MinW, user.AllCarsMinW) * ManagementLimits.PreferredCurrentA
+            / ChargerPower.AcCurrentMinA);
+
+    private static long RoundDown(PowerUser user, long watts) => watts - (watts % user.StepW);
 }

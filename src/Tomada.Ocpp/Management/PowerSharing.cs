@@ -26,6 +26,7 @@ internal sealed class PowerSharing(GatewayOptions options, IProgress<ChargerEven
             if (_steps.GetValueOrDefault(limit.Location) is not { IsCompleted: false })
             {
                 Step(limit, [.. groups[limit].Select(each => each.Manager.Power)
+                    .Where(each => each.IsCounted)
                     .OrderBy(each => each.Charger, StringComparer.Ordinal)]);
             }
         }

@@ -20,10 +20,11 @@ public class PowerLimitTests
         string location = $"{world.Ledger.State.Evses[GatewayWorld.Evse].Published.Location}";
         await LocationPower.SetAsync(world.Folder, new(location, LimitW), world.Ledger.State, Ct);
 
-        // The second station has never connected, so it counts at its full 60 kW.
+        // The second station has never connected, so it does not count yet.
         await using SpokenCharger first = await SpokenCharger.ConnectAsync(world, version);
         await first.BootAsync();
-        Assert.Equal((30_000, "W"), LimitOf(await first.Line.CalledAsync("SetChargingProfile")));
+        Assert.Equal((60_000, "W"), LimitOf(await first.Line.CalledAsync("SetChargingProfile")));
+        await SharesAsync(world, 60_000, 0);
 
         // It rejects watts. One ampere counts as 1 kW at a DC station.
         await using TestCharger second = await TestCharger.ConnectAsync(
@@ -50,8 +51,23 @@ public class PowerLimitTests
         await again.ShowAsync("Available");
         await SharesAsync(world, 20_000, 30_000);
 
+        // A station may drop its profile with the connection.
+        await using SpokenCharger back = await SpokenCharger.ConnectAsync(world, version);
+        await back.ShowAsync("Available");
+        Assert.Equal((20_000, "W"), LimitOf(await back.Line.CalledAsync("SetChargingProfile")));
+
+        // Now the offline station holds all the power.
+        await LocationPower.SetAsync(world.Folder, new(location, 30_000), world.Ledger.State, Ct);
+        await SharesAsync(world, 0, 30_000);
+        Assert.Empty(Watch(world));
+        await back.ShowAsync(version == "ocpp1.6" ? "Preparing" : "Occupied");
+        Assert.Equal(
+            "A car at CP-1 waits for power that other stations hold. CP-2 is offline. "
+            + "See 'tomada ocpp power-limits'.",
+            (await Eventually.UntilAsync(() => Watch(world), found => found.Length == 1))[0]);
+
         Assert.Empty(await LocationPower.RemoveAsync(world.Folder, location, Ct));
-        await again.Line.CalledAsync("ClearChargingProfile");
+        await back.Line.CalledAsync("ClearChargingProfile");
         await Eventually.UntilAsync(() => !PowerState.Read(world.ChargerFolder).HasProfile);
         await ForeignChargerTests.FitsAsync(world.Heard.All, version);
     }
@@ -163,9 +179,9 @@ public class PowerLimitTests
         }
 
         await SharesAsync(world, 20_000, 20_000);
-        await DrawAsync(30_000);
+        await DrawAsync(world, deaf, 30_000);
         world.Wall.Skip(ManagementLimits.DrawGrace);
-        await DrawAsync(30_000);
+        await DrawAsync(world, deaf, 30_000);
         await SharesAsync(world, 30_000, 10_000);
 
         PowerWatch watch = new(world.Folder);
@@ -175,13 +191,47 @@ public class PowerLimitTests
         Assert.Contains(
             "CP-1 ignores", Assert.Single(watch.CheckHealth()).Message, StringComparison.Ordinal);
 
-        await DrawAsync(20_000);
+        await DrawAsync(world, deaf, 20_000);
         await SharesAsync(world, 20_000, 20_000);
+    }
 
-        Task DrawAsync(int watts) => deaf.Line.CallAsync("MeterValues", $$"""
+    [Fact]
+    public async Task Power_that_a_car_does_not_draw_goes_to_the_other_until_it_wants_more()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(2, patience: Quick);
+        string location = $"{world.Ledger.State.Evses[GatewayWorld.Evse].Published.Location}";
+        await LocationPower.SetAsync(world.Folder, new(location, 60_000), world.Ledger.State, Ct);
+        await using SpokenCharger slow = await SpokenCharger.ConnectAsync(world, "ocpp1.6");
+        await using OlderCharger fast =
+            new(await TestCharger.ConnectAsync(world.AddressOf("CP-2")));
+        foreach (SpokenCharger each in (SpokenCharger[])[slow, fast])
+        {
+            await each.BootAsync();
+            await each.ShowAsync("Charging");
+        }
+
+        await SharesAsync(world, 30_000, 30_000);
+        await DrawAsync(world, slow, 10_000);
+        world.Wall.Skip(ManagementLimits.DrawGrace);
+        await DrawAsync(world, slow, 10_000);
+        await SharesAsync(world, 11_200, 48_800);
+
+        await DrawAsync(world, slow, 11_000);
+        await SharesAsync(world, 30_000, 30_000);
+    }
+
+    private static Task DrawAsync(GatewayWorld world, SpokenCharger charger, int watts) =>
+        charger.Line.CallAsync("MeterValues", $$"""
             {"connectorId":1,"meterValue":[{"timestamp":"{{world.Now}}",
              "sampledValue":[{"value":"{{watts}}","measurand":"Power.Active.Import"}]}]}
             """);
+
+    private static string[] Watch(GatewayWorld world)
+    {
+        PowerWatch watch = new(world.Folder);
+        watch.Update(LocationPower.Read(world.Folder));
+        watch.Update(LocationPower.Read(world.Folder));
+        return [.. watch.CheckHealth().Select(each => each.Message)];
     }
 
     private static async Task FreeAsync(GatewayWorld world)

@@ -38,7 +38,8 @@ public class PowerAllocatorTests
     }
 
     [Theory]
-    [InlineData(32, "14 6 6 6")]
+    [InlineData(40, "22 6 6 6")]
+    [InlineData(32, "20 0 6 6")]
     [InlineData(20, "8 0 6 6")]
     [InlineData(16, "10 0 0 6")]
     [InlineData(10, "10 0 0 0")]
@@ -54,8 +55,74 @@ public class PowerAllocatorTests
         Assert.Equal(amperes, string.Join(' ', shares.Select(each => each / AmpereW)));
     }
 
+    [Theory]
+    [InlineData(63, 10, 1, "16 6 6 6 6 6 6 6 0 0")]
+    [InlineData(63, 10, 2, "16 16 6 6 6 6 6 0 0 0")]
+    [InlineData(32, 5, 1, "16 8 8 0 0")]
+    public void Empty_stations_get_a_minimum_only_after_each_car_has_sixteen_amperes(
+        int limitA, int stations, int cars, string amperes)
+    {
+        PowerUser ac = User(16 * AmpereW, 0) with { MinW = AcMinW, StepW = AmpereW };
+        long[] shares = PowerAllocator.Share(
+            Limit(limitA * (int)AmpereW),
+            [.. Enumerable.Range(0, stations).Select(at => ac with { Cars = at < cars ? 1 : 0 })]);
+        Assert.Equal(amperes, string.Join(' ', shares.Select(each => each / AmpereW)));
+    }
+
+    [Theory]
+    [InlineData(null, "22 6 6 6")]
+    [InlineData(32 * AmpereW, "32 8 0 0")]
+    public void A_car_that_is_seen_to_use_more_leaves_at_least_one_empty_station_ready(
+        long? needW, string amperes)
+    {
+        PowerUser ac = User(22_080, 0) with { MinW = AcMinW, StepW = AmpereW };
+        long[] shares = PowerAllocator.Share(
+            Limit(40 * (int)AmpereW), [ac with { Cars = 1, NeedW = needW }, ac, ac, ac]);
+        Assert.Equal(amperes, string.Join(' ', shares.Select(each => each / AmpereW)));
+    }
+
+    [Theory]
+    [InlineData(1, 8, "8 18")]
+    [InlineData(0, 18, "18 8")]
+    public void Power_that_a_car_does_not_draw_goes_to_its_neighbor(
+        int cars, int needA, string amperes)
+    {
+        PowerUser ac = User(22_080, 1) with { MinW = AcMinW, StepW = AmpereW };
+        PowerUser other = ac with { Cars = cars, Standby = PowerStandby.FullCar };
+        long[] shares = PowerAllocator.Share(
+            Limit(26 * (int)AmpereW), [ac with { NeedW = (needA * AmpereW) - 1 }, other]);
+        Assert.Equal(amperes, string.Join(' ', shares.Select(each => each / AmpereW)));
+    }
+
+    /// <summary>Each reading has its second, draw and limit in kW.</summary>
+    [Theory]
+    [InlineData("0 50 75", 150_000L)]
+    [InlineData("0 50 75, 14 50 75", 150_000L)]
+    [InlineData("0 50 75, 60 25 75", 56_000L)]
+    [InlineData("0 50 75, 60 50 75, 120 49 56, 180 49 56", 56_000L)]
+    [InlineData("0 50 75, 60 50 75, 120 25 56, 180 25 56", 28_000L)]
+    [InlineData("0 50 75, 60 50 75, 120 53 56", 150_000L)]
+    [InlineData("0 50 75, 60 50 75, 120 60 150", 150_000L)]
+    [InlineData("0 70 75, 60 70 75", 150_000L)]
+    [InlineData("0 0 75, 60 0 75", null)]
+    public void A_need_is_lowered_only_while_a_car_stays_well_below_its_limit(
+        string readings, long? needW)
+    {
+        PowerNeed need = new();
+        foreach (string each in readings.Split(", "))
+        {
+            int[] parts = [.. each.Split(' ').Select(int.Parse)];
+            need = need.After(
+                1, TimeSpan.FromSeconds(parts[0]), parts[1] * 1_000, parts[2] * 1_000, AmpereW);
+        }
+
+        Assert.Equal(needW, need.Keep([1]).For(cars: 1, 150_000));
+        Assert.Null(need.For(cars: 2, 150_000));
+        Assert.Null(need.Keep([2]).For(cars: 1, 150_000));
+    }
+
     [Fact]
-    public void Every_station_gets_its_minimum_if_the_minimums_fit()
+    public void Every_connected_car_gets_its_minimum_if_the_minimums_fit()
     {
         for (int seed = 0; seed < 500; seed++)
         {
@@ -67,17 +134,20 @@ public class PowerAllocatorTests
                        ? User(22_080, 0) with { MinW = AcMinW, StepW = AmpereW }
                        : OnPhase(random.Next(2) == 0 ? random.Next(1, 4) : null)
                    let cars = random.Next(3)
+                   let parked = random.Next(2)
                    select user with
                    {
                        Cars = cars,
                        AllCarsMinW = cars * user.MinW,
-                       Standby = (PowerStandby)random.Next(3),
+                       ConnectedMinW = (cars + parked) * user.MinW,
+                       NeedW = random.Next(2) == 0 ? random.NextInt64(user.MaxW) : null,
+                       Standby = (PowerStandby)(parked * random.Next(1, 3)),
                        HeldW = random.NextInt64(user.MaxW),
                        IsControllable = random.Next(5) > 0,
                    },
             ];
-            long[] least = [.. users.Select(
-                each => each.IsControllable ? Math.Max(each.MinW, each.AllCarsMinW) : each.HeldW)];
+            long[] least =
+                [.. users.Select(each => each.IsControllable ? each.ConnectedMinW : each.HeldW)];
             long LoadOf(long[] all) => PhaseLoad.Highest([.. users.Select(x => x.Load).Zip(all)]);
             PowerLimit limit = Limit(
                 (int)least.Sum() + (random.Next(3) * 5_000),
@@ -201,6 +271,7 @@ public class PowerAllocatorTests
                 {
                     Cars = random.Next(3),
                     Standby = (PowerStandby)random.Next(3),
+                    NeedW = random.Next(2) == 0 ? random.NextInt64(users[at].MaxW) : null,
                     IsControllable = random.Next(4) > 0,
                 };
                 Step(limit, users, () => random.Next(5) > 0);
