@@ -59,7 +59,7 @@ public class RestoredMemberTests
                 Assert.True(history.TrySign(StepMs, isForced: true), $"{network[A].Recovery}");
             }
         },
-        iter: 15, threads: 1);
+        iter: 15);
 
     [Fact]
     public void A_sole_member_without_any_peer_signs_after_the_wait()
