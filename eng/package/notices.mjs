@@ -10,7 +10,7 @@ const root = join(import.meta.dirname, '../..');
 const licenses = join(import.meta.dirname, 'licenses');
 
 // The licenses whose terms these notices meet. Read a license before you add it.
-const withoutText = ['public domain', 'CC-BY-4.0'];
+const withoutText = ['public domain', 'CC-BY-4.0', 'ODbL-1.0'];
 const withoutCopyright = [...withoutText, 'Apache-2.0', 'CDLA-Permissive-2.0'];
 const accepted = [
   ...withoutCopyright, '0BSD', 'BSD-2-Clause', 'BSD-3-Clause', 'ISC', 'MIT',

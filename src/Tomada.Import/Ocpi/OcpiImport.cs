@@ -200,8 +200,8 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
     }
 
     /// <summary>
-    /// Gives each location without a time zone that of the nearest location in its country, or else
-    /// the country's nearest zone.
+    /// Gives each location without a time zone that of its position. The nearest location in its
+    /// country decides between the zones that are possible there, because their borders are coarse.
     /// </summary>
     private void FindZones()
     {
@@ -212,13 +212,15 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
         {
             string name = location.Text("id")!;
             string? country = location.Text("country");
-            if (known[country].MinBy(each => Distance(each, location)) is { } nearest)
+            string? zone = TimeZones.Of(Countries.Two(country), PointOf(location));
+            if (known[country].MinBy(each => Distance(each, location)) is { } nearest
+                && (zone is null || TimeZones.Fits(nearest.Text("time_zone")!, PointOf(location))))
             {
                 location["time_zone"] = nearest.Text("time_zone");
                 _report.Correct(
                     "location: time zone taken from the nearest location", name);
             }
-            else if (TimeZones.Of(Countries.Two(country), PointOf(location)) is { } zone)
+            else if (zone is not null)
             {
                 location["time_zone"] = zone;
                 _report.Correct(

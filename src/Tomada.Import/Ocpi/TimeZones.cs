@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
+using NodaTime;
 using NodaTime.TimeZones;
+using Tomada.Import.Zones;
 using Tomada.Ledger;
 using Tomada.Routing;
 
@@ -15,6 +17,9 @@ public static partial class TimeZones
     private static readonly ILookup<string, string> s_ofCity =
         ZoneData.Of(LocalClock.Version).Ids.Where(IsOfPlace)
             .ToLookup(each => each[(each.LastIndexOf('/') + 1)..], StringComparer.Ordinal);
+
+    private static readonly Instant[] s_seasons =
+        [Instant.FromUtc(2100, 1, 15, 0, 0), Instant.FromUtc(2100, 7, 15, 0, 0)];
 
     /// <summary>
     /// Whether a name is the zone of a place. UTC is none: no clock of a station's town shows it.
@@ -53,15 +58,31 @@ public static partial class TimeZones
     /// <summary>Whether all of a country has one time.</summary>
     public static bool HasOne(string? country) => s_ofCountry[country ?? ""].Count() == 1;
 
-    /// <summary>
-    /// The country's zone; of several the one whose city, as IANA lists them, is the nearest.
+    /// <summary>Returns the country's zone that contains a position, or else is nearest to it.
     /// </summary>
     /// <param name="country">Two letters.</param>
-    /// <param name="at">Where.</param>
-    public static string? Of(string? country, GeoPoint at) => s_ofCountry[country ?? ""]
-        .MinBy(each => new GeoPoint(
-            (int)(each.Latitude * 1_000_000), (int)(each.Longitude * 1_000_000)).DistanceM(at))
-        ?.ZoneId;
+    /// <param name="at">The position.</param>
+    public static string? Of(string? country, GeoPoint at) => s_ofCountry[country ?? ""].Count() > 1
+        ? Array.Find(Near(at), zone => IsIn(country, zone))
+            ?? Array.Find(ZoneBorders.Near(at, double.MaxValue), zone => IsIn(country, zone))
+        : s_ofCountry[country ?? ""].FirstOrDefault()?.ZoneId;
+
+    /// <summary>Lists the zones that a position may be in, the most likely first. There are none
+    /// on the open sea.</summary>
+    public static string[] Near(GeoPoint at) =>
+        Array.FindAll(ZoneBorders.Near(at, ZoneLimits.BorderMeters), IsOfPlace);
+
+    public static bool IsIn(string? country, string zone) =>
+        s_ofCountry[country ?? ""].Any(each => each.ZoneId == zone);
+
+    /// <summary>Whether a zone has the same time as one that a position may be in.</summary>
+    public static bool Fits(string zone, GeoPoint at) =>
+        Near(at).Any(each => HaveOneClock(each, zone));
+
+    /// <summary>Compares two zones in winter and summer, by their rules for future years.</summary>
+    public static bool HaveOneClock(string one, string other) => s_seasons.All(time =>
+        LocalClock.Zone(LocalClock.Version, one).GetUtcOffset(time)
+        == LocalClock.Zone(LocalClock.Version, other).GetUtcOffset(time));
 
     [GeneratedRegex(@"^(?i:UTC|GMT)? ?([+-])(0?[0-9]|1[0-4])(?::?([0-5][0-9]))?$")]
     private static partial Regex OffsetForm();

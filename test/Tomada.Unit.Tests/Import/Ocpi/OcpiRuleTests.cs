@@ -167,6 +167,23 @@ public class OcpiRuleTests
     }
 
     [Fact]
+    public void A_location_across_a_border_does_not_lend_its_zone()
+    {
+        string goiania = At("two", "", "-16.680000", "-49.250000");
+        string cuiaba = At("three", "America/Cuiaba", "-15.600000", "-56.100000");
+        (JsonArray locations, _) = Import($"[{goiania},{cuiaba}]").Finish();
+        Assert.Equal(
+            "America/Sao_Paulo",
+            locations.Single(each => $"{each!["id"]}" == "two")!["time_zone"]!.ToString());
+
+        static string At(string id, string zone, string latitude, string longitude) => Sound
+            .Replace("\"one\"", $"\"{id}\"", StringComparison.Ordinal)
+            .Replace("America/Bahia", zone, StringComparison.Ordinal)
+            .Replace("-12.970000", latitude, StringComparison.Ordinal)
+            .Replace("-38.500000", longitude, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Tariffs_and_locations_may_come_in_one_call_and_envelopes_of_every_shape()
     {
         OcpiImport import = new(null);
