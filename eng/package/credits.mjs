@@ -5,6 +5,7 @@ const mqttNet = { license: 'MIT' };
 
 /** Additions to the metadata of NuGet and npm packages, from their projects' license files. */
 export const additions = {
+  ExcelDataReader: { copyright: 'Copyright (c) 2014 ExcelDataReader' },
   Fido2: fido2,
   'Fido2.Models': fido2,
   'K4os.Compression.LZ4': { license: 'MIT', copyright: 'Copyright (c) 2017 Milosz Krajewski' },
@@ -68,6 +69,14 @@ export const data = [
     name: 'IANA time zone database',
     license: 'public domain',
     note: 'From https://www.iana.org/time-zones',
+  },
+  {
+    name: 'Time zone borders',
+    license: 'ODbL-1.0',
+    copyright: 'Copyright OpenStreetMap contributors',
+    note: 'From timezone-boundary-builder, as simplified by @photostructure/tz-lookup (CC0). The\n'
+      + 'table is src/Tomada.Import/Zones/borders.txt in the source code of Tomada. Its license\n'
+      + 'is at https://opendatacommons.org/licenses/odbl/1-0/',
   },
   {
     name: 'Unicode CLDR',

@@ -35,14 +35,14 @@ public static class Csv
                 text = "'" + text;
             }
 
-            if (text.AsSpan().ContainsAny(",\"\r\n"))
-            {
-                text = $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
-            }
-
-            row.Append(i == 0 ? "" : ",").Append(text);
+            row.Append(i == 0 ? "" : ",").Append(Quote(text));
         }
 
         return row.Append(LineEnd).ToString();
     }
+
+    /// <summary>Puts quotes around a field that needs them. It does not guard formulas.</summary>
+    public static string Quote(string text) => text.AsSpan().ContainsAny(",\"\r\n")
+        ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
+        : text;
 }

@@ -3,8 +3,8 @@ namespace Tomada.Api.Control;
 /// <summary>The changes that a spreadsheet would make. Nothing has changed yet.</summary>
 /// <param name="Counts">The changes to each kind of record.</param>
 /// <param name="Rows">The charging stations or drivers.</param>
-/// <param name="Problems">The first invalid rows. Any of them prevents the import.</param>
-/// <param name="ProblemCount">The number of all invalid rows.</param>
+/// <param name="Problems">The first problems. Any of them prevents the import.</param>
+/// <param name="ProblemCount">The number of all problems.</param>
 /// <param name="OtherColumns">The headings of the columns that are not imported.</param>
 /// <param name="Warnings">Things to check, in the request's language.</param>
 public sealed record SheetPreviewAnswer(
@@ -25,12 +25,15 @@ public sealed record SheetCountAnswer(string Kind, int Added, int Changed, int U
 /// <param name="Change">ADDED, CHANGED or UNCHANGED.</param>
 public sealed record SheetRowAnswer(int Line, string Name, string[] Details, string Change);
 
-/// <summary>An invalid cell.</summary>
-/// <param name="Line">Its line in the file.</param>
+/// <summary>An invalid value, or a missing one, in all the rows that have it.</summary>
+/// <param name="Line">Its first line in the file.</param>
 /// <param name="Column">The heading of its column.</param>
 /// <param name="Value">Its content. It is empty for a password or a card's ID.</param>
 /// <param name="Remedy">How to correct it, in the request's language.</param>
-public sealed record SheetProblemAnswer(int Line, string Column, string Value, string Remedy);
+/// <param name="Lines">The first lines that have it.</param>
+/// <param name="LineCount">The number of all lines that have it.</param>
+public sealed record SheetProblemAnswer(
+    int Line, string Column, string Value, string Remedy, int[] Lines, int LineCount);
 
 /// <summary>An import of a spreadsheet that has started.</summary>
 /// <param name="Run">Its progress.</param>

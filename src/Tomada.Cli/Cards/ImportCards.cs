@@ -10,7 +10,7 @@ internal static class ImportCards
 {
     private const string Help =
         """
-        Register all cards of a CSV file, or none.
+        Register all cards of a CSV or .xlsx file, or none.
 
         The header names the columns: id, and optionally label, driver, expires, whitelist, type
         and blocked. A file of IDs alone needs no header. An import never unblocks or removes a
@@ -24,7 +24,7 @@ internal static class ImportCards
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Argument<FileInfo> file = new("file") { Description = "The CSV file." };
+        Argument<FileInfo> file = new("file") { Description = "The CSV or .xlsx file." };
         Option<bool> replace = new("--replace")
         {
             Description = "Replace all values of cards that are already registered.",

@@ -21,8 +21,16 @@ public static class UploadLimits
     /// <summary>Rows of a spreadsheet. Split a longer one.</summary>
     public const int SheetRowsMax = 50_000;
 
-    /// <summary>Invalid rows that a preview names. Further ones are only counted.</summary>
+    /// <summary>Problems that a preview lists, and also its warnings about rows. Further ones are
+    /// only counted.</summary>
     public const int SheetProblemsMax = 200;
+
+    /// <summary>Rows that one problem or warning names. Further ones are only counted.</summary>
+    public const int SheetRowsNamedMax = 100;
+
+    /// <summary>The distance of a station from its location's first position, in meters. A preview
+    /// warns about a longer one.</summary>
+    public const int SheetSiteMeters = 250;
 
     /// <summary>Times that an import submits a record that enters no block.</summary>
     public const int ImportAttemptsMax = 3;

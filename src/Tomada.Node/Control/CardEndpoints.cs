@@ -45,7 +45,7 @@ internal static class CardEndpoints
         routes.Map(
             HttpMethods.Post,
             new("/cards/import", "importCards", StaffRole.Operate,
-                "Add all cards of a CSV file, or none.", s_replace, s_ignore, s_dateOrder),
+                "Add all cards of a CSV or .xlsx file, or none.", s_replace, s_ignore, s_dateOrder),
             new ControlBodies(typeof(string), typeof(ImportCardsAnswer), "application/json"),
             context => ImportAsync(service, context));
         routes.Post(

@@ -6,22 +6,13 @@ namespace Tomada.Node.Roaming.Cards;
 /// <summary>Finds the header of a CSV file of cards, and reads rows by it.</summary>
 internal sealed partial class CardColumns
 {
-    /// <summary>The names of each column as letters only, in English and Portuguese.</summary>
-    private static readonly Dictionary<string, Column> s_names = new (Column Column, string Names)[]
-    {
-        (Column.Id, "id uid card cardid carduid rfid rfiduid idtag idtoken tag tagid token cartão "
-            + "cartao"),
-        (Column.Type, "type cardtype tokentype tipo"),
-        (Column.Label, "label visualnumber printednumber rótulo rotulo etiqueta"),
-        (Column.Driver, "driver holder car motorista"),
-        (Column.Expires, "expires expiry expiresat expirydate expirationdate validuntil validade"),
-        (Column.Whitelist, "whitelist"),
-        (Column.Blocked, "blocked bloqueado"),
-        (Column.Valid, "valid active enabled válido valido ativo"),
-        (Column.Status, "status state situação situacao"),
-    }.SelectMany(each => each.Names.Split(' ').Select(name => (name, each.Column))).ToDictionary();
+    private static readonly Dictionary<string, SheetColumn> s_columns =
+        SheetColumn.ByKey(DriverColumns.OfCards, amongCards: true);
 
-    private readonly Dictionary<Column, int> _indexes = [];
+    private readonly Dictionary<SheetColumn, int> _indexes =
+        new(ReferenceEqualityComparer.Instance);
+
+    private readonly CardFlags _flags = new();
     private readonly string[] _header;
     private readonly CardImportOptions _options;
 
@@ -48,19 +39,6 @@ internal sealed partial class CardColumns
         }
     }
 
-    private enum Column
-    {
-        Id,
-        Type,
-        Label,
-        Driver,
-        Expires,
-        Whitelist,
-        Blocked,
-        Valid,
-        Status,
-    }
-
     public string Delimiter { get; }
 
     /// <summary>The number of the line after the header.</summary>
@@ -77,7 +55,7 @@ internal sealed partial class CardColumns
             first ??= string.IsNullOrWhiteSpace(line) ? null : line;
             headers.AddRange(
                 from split in CsvText.SplitHeader(line)
-                where split.Names.Any(name => ColumnOf(name) == Column.Id)
+                where split.Names.Any(name => ColumnOf(name) == DriverColumns.Card)
                 select (i + 1, split.Delimiter, split.Names));
             if (headers.Count == 0 && first is not null && BareId().IsMatch(first))
             {
@@ -116,50 +94,32 @@ internal sealed partial class CardColumns
                     $"Column {i + 1} has a value but no header. Put quotes around a value that "
                     + "contains the delimiter, or format the card IDs as text.");
             }
-
-            if (row[i].Contains('\n', StringComparison.Ordinal) && i == _indexes[Column.Id])
-            {
-                throw new FormatException("The card ID has a line break. Check the quotes.");
-            }
         }
 
         AddCardRequest card = new(
-            Get(Column.Id), Get(Column.Type), Get(Column.Label), Get(Column.Driver),
-            ToIsoDate(Get(Column.Expires), _options.DateOrder), Get(Column.Whitelist));
+            Get(DriverColumns.Card), Get(DriverColumns.Type), Get(DriverColumns.Label),
+            Get(DriverColumns.Id), ToIsoDate(Get(DriverColumns.Expires), _options.DateOrder),
+            Get(DriverColumns.Whitelist));
         return CardDetails.Parse(card, zone) with
         {
-            IsBlocked = ParseFlag(Get(Column.Blocked), "blocked") is true
-                | ParseFlag(Get(Column.Valid), "valid") is false
-                | IsBlockedStatus(Get(Column.Status)),
+            IsBlocked = CardFlags.ReadBlocked(Get(DriverColumns.Blocked))
+                | _flags.ReadValid(Get(DriverColumns.Valid))
+                | CardFlags.ReadStatus(Get(DriverColumns.Status)),
         };
 
-        string Get(Column column) =>
+        string Get(SheetColumn column) =>
             _indexes.TryGetValue(column, out int index) && index < row.Length
                 ? CsvText.Unwrap(row[index].Trim())
                 : "";
     }
 
-    private static Column? ColumnOf(string name) =>
-        s_names.TryGetValue(CardDetails.Simplify(name.Normalize()), out Column column)
-            ? column
-            : null;
+    /// <summary>Matches a date such as 31/12/35.</summary>
+    public static bool HasShortYear(string text) => LocalDate().Match(text).Groups[3].Length == 2;
 
-    public static bool? ParseFlag(string text, string column) => CardDetails.Simplify(text) switch
-    {
-        "" => null,
-        "true" or "yes" or "y" or "1" or "sim" or "verdadeiro" => true,
-        "false" or "no" or "n" or "0" or "não" or "nao" or "falso" => false,
-        _ => throw new FormatException($"The value of '{column}' is invalid. Use true or false."),
-    };
+    private static SheetColumn? ColumnOf(string name) =>
+        s_columns.GetValueOrDefault(SheetColumn.KeyOf(name));
 
-    public static bool IsBlockedStatus(string text) => CardDetails.Simplify(text) switch
-    {
-        "" or "valid" or "active" or "accepted" or "ativo" => false,
-        "blocked" or "invalid" or "inactive" or "expired" or "bloqueado" or "inativo" => true,
-        _ => throw new FormatException("The status is invalid. Use valid or blocked."),
-    };
-
-    [GeneratedRegex(@"^(\d{1,2})[/.-](\d{1,2})[/.-](\d{4})( \d.*)?$")]
+    [GeneratedRegex(@"^(\d{1,2})[/.-](\d{1,2})[/.-](\d{4}|\d{2})( \d.*)?$")]
     private static partial Regex LocalDate();
 
     /// <summary>Matches a hexadecimal or decimal ID, and one word with a digit.</summary>
@@ -183,6 +143,7 @@ internal sealed partial class CardColumns
             _ => throw new FormatException(
                 "The expiry is not in the form 2030-12-31. Add --date-order dmy or mdy."),
         };
-        return $"{parts[3]}-{month.Value.PadLeft(2, '0')}-{day.Value.PadLeft(2, '0')}{parts[4]}";
+        string year = parts[3].Length == 2 ? $"20{parts[3]}" : parts[3].Value;
+        return $"{year}-{month.Value.PadLeft(2, '0')}-{day.Value.PadLeft(2, '0')}{parts[4]}";
     }
 }

@@ -57,6 +57,11 @@ internal sealed record CardDetails(
                 + "retype it.");
         }
 
+        if (text.AsSpan().Trim().ContainsAny('\n', Workbook.LineBreak))
+        {
+            throw new FormatException("The card ID has a line break. Check the quotes.");
+        }
+
         return CardId.Normalize(text) ?? throw new FormatException(
             $"The card ID is {(string.IsNullOrWhiteSpace(text) ? "empty" : "invalid")}. "
             + $"Use {CardId.Allowed}.");
@@ -76,7 +81,12 @@ internal sealed record CardDetails(
         ? ""
         : string.Concat(name.Where(char.IsLetterOrDigit).Select(char.ToLowerInvariant));
 
-    private static CardType ParseType(string? text) => Simplify(text) switch
+    /// <summary>Simplifies a value, but keeps one that has only marks. A dash is empty.</summary>
+    public static string Keyword(string? text) => Simplify(text) is { Length: > 0 } word
+        ? word
+        : (text ?? "").Trim().Trim('-', '–', '—');
+
+    public static CardType ParseType(string? text) => Keyword(text) switch
     {
         "" or "rfid" => CardType.Rfid,
         "appuser" => CardType.AppUser,
@@ -87,7 +97,7 @@ internal sealed record CardDetails(
     };
 
     // The eMSP is asked whenever it is reachable, so OCPI's ALWAYS and ALLOWED mean the same here.
-    private static Whitelist ParseWhitelist(string? text) => Simplify(text) switch
+    public static Whitelist ParseWhitelist(string? text) => Keyword(text) switch
     {
         "" or "allowedoffline" or "allowed" or "always" => Whitelist.AllowedOffline,
         "never" => Whitelist.Never,

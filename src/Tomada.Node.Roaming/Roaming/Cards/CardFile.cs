@@ -1,10 +1,11 @@
 using CsvHelper;
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Roaming.Cards;
 
-/// <summary>Reads a CSV file of cards, as spreadsheets and other systems save it.</summary>
+/// <summary>Reads a file of cards, as spreadsheets and other systems save it.</summary>
 internal sealed class CardFile(CardImportOptions options, TimeZoneInfo zone, int cardsMax)
 {
     private readonly List<string> _errors = [];
@@ -16,7 +17,19 @@ internal sealed class CardFile(CardImportOptions options, TimeZoneInfo zone, int
     /// no card's ID.</exception>
     public string[] Read(Stream file, CardBatch batch)
     {
-        using CsvText text = new(file);
+        try
+        {
+            using CsvText text = new(file);
+            return [.. Read(text, batch), .. text.Warnings.Select(each => each.English)];
+        }
+        catch (ControlProblemException unreadable)
+        {
+            throw new FormatException(unreadable.Message);
+        }
+    }
+
+    private string[] Read(CsvText text, CardBatch batch)
+    {
         CardColumns columns = CardColumns.Find(text, options);
         using CsvParser parser = text.Parse(columns.Delimiter);
         long line = columns.FirstLine;

@@ -105,6 +105,10 @@ internal static partial class CardId
     /// <summary>Matches 1.23E+10, 1234.0 and 1,234,567, in which digits may be lost.</summary>
     public static bool IsSpreadsheetNumber(string text) => SpreadsheetNumber().IsMatch(text);
 
+    /// <summary>Whether a text has the length and the hexadecimal digits of a UID.</summary>
+    public static bool IsUid(string text) =>
+        Normalize(text) is { Length: >= UidDigitsMin and <= UidDigitsMax } id && IsHex(id);
+
     /// <summary>Hides all but the last quarter of an ID, and shows at most 4 characters.</summary>
     public static string Mask(string id) => "****" + id[^Math.Min(4, id.Length / 4)..];
 

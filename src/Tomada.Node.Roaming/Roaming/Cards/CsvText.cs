@@ -1,14 +1,17 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Unicode;
 using CsvHelper;
 using CsvHelper.Configuration;
 using Tomada.Common;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Roaming.Cards;
 
 /// <summary>
 /// Reads a file line by line while it arrives, and lets its first lines be inspected. Every line
-/// ends with a line feed.
+/// ends with a line feed. An .xlsx file is read as CSV too. A file that cannot be read throws
+/// <see cref="ControlProblemException"/>.
 /// </summary>
 internal sealed class CsvText : TextReader
 {
@@ -21,16 +24,37 @@ internal sealed class CsvText : TextReader
     private ReadOnlyMemory<char> _rest;
     private long _lines;
     private bool _isAfterReturn;
+    private bool _isLegacy;
 
     public CsvText(Stream file)
     {
-        byte[] start = new byte[2];
+        byte[] start = new byte[4];
         int length = file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false);
+        if (start is [0xD0, 0xCF, 0x11, 0xE0])
+        {
+            throw Workbook.Unreadable();
+        }
+
+        if (start is [0x50, 0x4B, 3, 4])
+        {
+            Workbook workbook = new(start, file);
+            (file, length) = (workbook.OpenCsv(), 0);
+            if (workbook.ChosenSheet is { } name)
+            {
+                Warnings.Add((
+                    $"Only the first worksheet, '{name}', is imported.",
+                    $"Somente a primeira planilha, '{name}', é importada."));
+            }
+        }
+
         // Latin-1 keeps every byte, so that each line can be decoded by itself.
         Encoding encoding = SavedText.Utf16Of(start.AsSpan(0, length)) ?? Encoding.Latin1;
         _reader = new StreamReader(file, encoding, false, 64 * 1024, leaveOpen: true);
         _first = new Queue<char>(encoding.GetString(start, 0, length));
     }
+
+    /// <summary>The doubts about the lines that were read so far.</summary>
+    public List<(string English, string Portuguese)> Warnings { get; } = [];
 
     /// <summary>Splits a line that may be the header, once by each usual delimiter.</summary>
     public static IEnumerable<(string Delimiter, string[] Names)> SplitHeader(string line) =>
@@ -103,11 +127,17 @@ internal sealed class CsvText : TextReader
         next = next == '\n' && _isAfterReturn ? NextCharacter() : next;
         for (; next is not (-1 or '\r' or '\n'); next = NextCharacter())
         {
-            if (next == 0 || _line.Length == CardLimits.RowLengthMax)
+            if (next == 0)
             {
-                throw new FormatException(
-                    $"Line {_lines} is not text, or has more than {CardLimits.RowLengthMax} "
-                    + "characters. Save the file as CSV.");
+                throw Workbook.Unreadable();
+            }
+
+            if (_line.Length == CardLimits.RowLengthMax)
+            {
+                throw ControlProblem.BadRequest(
+                    $"Row {_lines} has more than {CardLimits.RowLengthMax} characters. Shorten it.",
+                    $"A linha {_lines} tem mais de {CardLimits.RowLengthMax} caracteres. "
+                    + "Encurte-a.");
             }
 
             _line.Append((char)next);
@@ -119,7 +149,25 @@ internal sealed class CsvText : TextReader
 
     private int NextCharacter() => _first.TryDequeue(out char first) ? first : _reader.Read();
 
-    private string Decode(string line) => _reader.CurrentEncoding is UnicodeEncoding
-        ? SavedText.TrimMarks(line)
-        : SavedText.Decode(Encoding.Latin1.GetBytes(line));
+    private string Decode(string line)
+    {
+        if (_reader.CurrentEncoding is UnicodeEncoding)
+        {
+            return SavedText.TrimMarks(line);
+        }
+
+        // Nothing in a file shows which legacy encoding it has.
+        byte[] bytes = Encoding.Latin1.GetBytes(line);
+        if (!_isLegacy && !Utf8.IsValid(bytes))
+        {
+            _isLegacy = true;
+            Warnings.Add((
+                "The file is not UTF-8, so it is read as Windows-1252. Check the accents, first in "
+                + $"row {_lines}. If they are wrong, save the file as .xlsx or CSV UTF-8.",
+                "O arquivo não está em UTF-8 e é lido como Windows-1252. Confira os acentos, a "
+                + $"partir da linha {_lines}. Se houver erros, salve-o como .xlsx ou CSV UTF-8."));
+        }
+
+        return SavedText.Decode(bytes);
+    }
 }

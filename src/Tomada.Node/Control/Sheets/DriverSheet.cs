@@ -2,6 +2,7 @@ using Tomada.Api.Control;
 using Tomada.Node.Control.Setup;
 using Tomada.Node.DriverApp;
 using Tomada.Node.Evses;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
 
 namespace Tomada.Node.Control.Sheets;

@@ -5,11 +5,17 @@ using Tomada.Node.Roaming.Cards;
 
 namespace Tomada.Node.Control.Sheets;
 
-/// <summary>A CSV file of stations or of drivers. Its header decides which it is.</summary>
+/// <summary>A spreadsheet of stations or of drivers. Its header decides which it is.</summary>
 internal sealed class Sheet
 {
-    private static readonly Dictionary<string, SheetColumn> s_stations = ByKey(StationColumns.All);
-    private static readonly Dictionary<string, SheetColumn> s_drivers = ByKey(DriverColumns.All);
+    private static readonly Dictionary<string, SheetColumn> s_stations =
+        SheetColumn.ByKey(StationColumns.All);
+
+    private static readonly Dictionary<string, SheetColumn> s_drivers =
+        SheetColumn.ByKey(DriverColumns.All);
+
+    private static readonly Dictionary<string, SheetColumn> s_cardIds =
+        SheetColumn.ByKey([DriverColumns.Card], amongCards: true);
 
     private readonly Dictionary<SheetColumn, int> _indexes =
         new(ReferenceEqualityComparer.Instance);
@@ -19,25 +25,20 @@ internal sealed class Sheet
     /// <exception cref="ControlProblemException">The file is not such a table.</exception>
     public Sheet(byte[] file)
     {
-        if (file is [0x50, 0x4B, 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..])
-        {
-            throw NotCsv();
-        }
-
         using MemoryStream stream = new(file);
         using CsvText text = new(stream);
-        try
+        (int skipped, string delimiter, HasStations) = FindHeader(text);
+        text.Skip(skipped);
+        using CsvParser parser = text.Parse(delimiter);
+        ReadAll(parser, skipped + 1);
+        Warnings = text.Warnings;
+        if (!HasStations && !_indexes.ContainsKey(DriverColumns.Card))
         {
-            (int skipped, string delimiter, HasStations) = FindHeader(text);
-            text.Skip(skipped);
-            using CsvParser parser = text.Parse(delimiter);
-            ReadAll(parser, skipped + 1);
-        }
-        catch (FormatException)
-        {
-            throw NotCsv();
+            FindCardIds();
         }
     }
+
+    public List<(string English, string Portuguese)> Warnings { get; }
 
     public bool HasStations { get; }
 
@@ -53,20 +54,11 @@ internal sealed class Sheet
     public string? HeadingOf(SheetColumn column) =>
         _indexes.TryGetValue(column, out int index) ? _header[index] : null;
 
-    private static Dictionary<string, SheetColumn> ByKey(SheetColumn[] columns) =>
-        columns.SelectMany(each => each.Keys, (each, key) => (key, each)).ToDictionary();
-
     private static SheetColumn? ColumnOf(string heading, bool hasStations) =>
         (hasStations ? s_stations : s_drivers).GetValueOrDefault(SheetColumn.KeyOf(heading));
 
     private static string Clean(string value) => CsvText.Unwrap(value.Trim())
         .Replace('\u00A0', ' ').Replace('\t', ' ');
-
-    private static ControlProblemException NotCsv() => ControlProblem.BadRequest(
-        "This file is not CSV. In your spreadsheet program, choose File, then Save As or "
-        + "Download, and the format CSV.",
-        "Este arquivo não é CSV. No programa de planilhas, escolha Arquivo, depois Salvar como ou "
-        + "Baixar, e o formato CSV.");
 
     /// <summary>A title may look like a header with one column, so the fullest one is taken.
     /// </summary>
@@ -94,6 +86,35 @@ internal sealed class Sheet
     private static ControlProblemException OpenQuote(int line) => ControlProblem.BadRequest(
         $"A quoted value in row {line} does not end. Add the closing quote.",
         $"Um valor entre aspas na linha {line} não termina. Feche as aspas.");
+
+    /// <summary>
+    /// A column "id" has the cards in an export of cards, but customer numbers in a list of
+    /// drivers. It stays unknown unless its values or a column of labels point to cards.
+    /// </summary>
+    private void FindCardIds()
+    {
+        int index = Array.FindIndex(_header, x => s_cardIds.ContainsKey(SheetColumn.KeyOf(x)));
+        if (index < 0)
+        {
+            return;
+        }
+
+        _indexes[DriverColumns.Card] = index;
+        if (!_indexes.ContainsKey(DriverColumns.Label) && !Rows.Select(x => x[DriverColumns.Card])
+            .All(cell => cell.IsEmpty || CardId.IsUid(cell.Value)))
+        {
+            _indexes.Remove(DriverColumns.Card);
+            return;
+        }
+
+        string heading = ControlProblem.Shorten(_header[index]);
+        OtherColumns.Remove(heading);
+        Warnings.Add((
+            $"The column '{heading}' is read as Card ID. If it has customer numbers, rename it to "
+            + "Driver ID.",
+            $"A coluna '{heading}' é lida como ID do cartão. Se ela tem códigos de clientes, "
+            + "renomeie-a para ID do motorista."));
+    }
 
     /// <summary>Numbers the rows as a spreadsheet program does, even if a cell has several lines.
     /// </summary>

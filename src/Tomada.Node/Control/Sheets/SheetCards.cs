@@ -11,6 +11,7 @@ internal sealed class SheetCards(
 {
     private readonly Dictionary<string, int> _lineOf = [];
     private readonly string[] _dateOrders = FindDateOrders(sheet);
+    private readonly CardFlags _flags = new();
     private long _count = own.Count;
 
     public List<CardDetails> Changes { get; } = [];
@@ -50,10 +51,22 @@ internal sealed class SheetCards(
         CardDetails wanted = stored with
         {
             Driver = driver,
+            Type = Optional(row[DriverColumns.Type], CardDetails.ParseType, "RFID, APP_USER, OTHER")
+                ?? stored.Type,
+            Whitelist = Optional(
+                row[DriverColumns.Whitelist], CardDetails.ParseWhitelist, "ALLOWED_OFFLINE, NEVER")
+                ?? stored.Whitelist,
             Label = row[DriverColumns.Label].Text(CardLimits.LabelMax) ?? stored.Label,
             ExpiresAt = ReadExpiry(row[DriverColumns.Expires]) ?? stored.ExpiresAt,
             IsBlocked = isBlocked || stored.IsBlocked,
         };
+        if (CardColumns.HasShortYear(row[DriverColumns.Expires].Value))
+        {
+            report.Warn(
+                "Some dates end in two digits, which are read as a year from 2000 to 2099.",
+                "Algumas datas terminam em dois dígitos, lidos como um ano de 2000 a 2099.");
+        }
+
         if (report.Count("CARDS", known is null, wanted != stored))
         {
             Changes.Add(wanted);
@@ -69,16 +82,22 @@ internal sealed class SheetCards(
         "Informe o ID que o leitor envia, como 04A22B7A. Formate a coluna como texto, para que "
         + "ele não vire um número.");
 
-    private static bool ReadBlocked(SheetRow row)
-    {
-        return Flag(DriverColumns.Blocked) is true
-            | Flag(DriverColumns.Valid) is false
-            | row[DriverColumns.Status].Parse(
-                CardColumns.IsBlockedStatus, "Use active or blocked.", "Use ativo ou bloqueado.");
+    private static T? Optional<T>(SheetCell cell, Func<string, T> parse, string allowed)
+        where T : struct => cell.IsEmpty
+            ? null
+            : cell.Parse(parse, $"Use one of: {allowed}.", $"Use um destes: {allowed}.");
 
-        bool? Flag(SheetColumn column) => row[column].Parse(
-            text => CardColumns.ParseFlag(text, column.English), "Use yes or no.",
-            "Use sim ou não.");
+    private bool ReadBlocked(SheetRow row)
+    {
+        // A driver without a card leaves the column Active empty.
+        SheetCell valid = row[DriverColumns.Valid];
+        return row[DriverColumns.Blocked].Parse(
+                CardFlags.ReadBlocked, "Use yes or no.", "Use sim ou não.")
+            | (!(valid.IsEmpty && row[DriverColumns.Card].IsEmpty) && valid.Parse(
+                _flags.ReadValid, "Use yes or no in every row that has a card.",
+                "Use sim ou não em todas as linhas com cartão."))
+            | row[DriverColumns.Status].Parse(
+                CardFlags.ReadStatus, "Use active or blocked.", "Use ativo ou bloqueado.");
     }
 
     /// <summary>One date such as 31/12/2030 shows the order of day and month for all.</summary>
@@ -126,8 +145,9 @@ internal sealed class SheetCards(
         if (id.Length is 7 or 13 && id.All(char.IsAsciiDigit))
         {
             report.Warn(
-                "Some card IDs have 7 or 13 digits. Check that no leading zero was dropped.",
-                "Alguns IDs de cartão têm 7 ou 13 dígitos. Confira se falta um zero à esquerda.");
+                cell.Line,
+                "The card ID has 7 or 13 digits. Check that no leading zero was dropped.",
+                "O ID do cartão tem 7 ou 13 dígitos. Confira se falta um zero à esquerda.");
         }
     }
 

@@ -13,6 +13,9 @@ internal sealed class InvalidCellException(SheetCell cell, string remedy, string
     public SheetCell Cell => cell;
 
     public string Portuguese => portuguese;
+
+    /// <summary>Whether the only fault is that the cell is empty.</summary>
+    public bool IsMissing { get; init; }
 }
 
 /// <summary>A row of a spreadsheet. A column that the file lacks is empty.</summary>
@@ -23,6 +26,16 @@ internal sealed class SheetRow(int line, string[] values, Dictionary<SheetColumn
     public SheetCell this[SheetColumn column] => new(
         line, column,
         indexes.TryGetValue(column, out int index) && index < values.Length ? values[index] : "");
+
+    public bool Has(SheetColumn column) => indexes.ContainsKey(column);
+
+    /// <summary>Returns a copy with another value in a cell that is not empty.</summary>
+    public SheetRow With(SheetColumn column, string value)
+    {
+        string[] copy = [.. values];
+        copy[indexes[column]] = value;
+        return new SheetRow(line, copy, indexes);
+    }
 }
 
 /// <summary>
@@ -47,10 +60,20 @@ internal sealed record SheetCell(int Line, SheetColumn Column, string Value)
             : filled.FirstOrDefault() ?? rows[0][column];
     }
 
+    /// <summary>Converts a text to the name in an ID, as the staff app's forms do.</summary>
+    public static string SlugOf(string text, int lengthMax = int.MaxValue)
+    {
+        string[] words = string
+            .Concat(SearchWords.Fold(text).Select(x => char.IsAsciiLetterOrDigit(x) ? x : ' '))
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        return string.Concat(string.Join('-', words).Take(lengthMax)).TrimEnd('-');
+    }
+
     public InvalidCellException Invalid(string remedy, string portuguese) =>
         new(this, remedy, portuguese);
 
-    public InvalidCellException Missing() => Invalid("Enter a value.", "Informe um valor.");
+    public InvalidCellException Missing() =>
+        new(this, "Enter a value.", "Informe um valor.") { IsMissing = true };
 
     public InvalidCellException DiffersFrom(int line) => Invalid(
         $"Row {line} has another value for the same record. Make them equal.",
@@ -73,6 +96,13 @@ internal sealed record SheetCell(int Line, SheetColumn Column, string Value)
 
     public string? Text(int bytesMax)
     {
+        if (Value.Any(each => each is >= '\u0080' and < '\u00A0'))
+        {
+            throw Invalid(
+                "A letter is unreadable. Save the file as .xlsx or CSV UTF-8.",
+                "Uma letra está ilegível. Salve o arquivo como .xlsx ou CSV UTF-8.");
+        }
+
         if (Encoding.UTF8.GetByteCount(Value) > bytesMax || Value.Any(char.IsControl))
         {
             throw Invalid(
@@ -87,7 +117,7 @@ internal sealed record SheetCell(int Line, SheetColumn Column, string Value)
     public string IdName()
     {
         RequireText();
-        string name = IdRules.IsName(Value) ? Value : SheetColumn.SlugOf(Value);
+        string name = IdRules.IsName(Value) ? Value : SlugOf(Value);
         return IdRules.IsName(name) ? name : throw Invalid(
             $"Use up to {IdRules.NameMax} letters, digits and hyphens.",
             $"Use até {IdRules.NameMax} letras, dígitos e hifens.");

@@ -47,12 +47,12 @@ internal sealed class SheetEndpoints(
     {
         Upload(
             new("/spreadsheets/preview", "previewSpreadsheet", StaffRole.Operate,
-                "Check a CSV file of stations or drivers, and list the changes that it makes."),
+                "Check a CSV or .xlsx file of stations or drivers, and list its changes."),
             ControlJson.Default.SheetPreviewAnswer,
             (sheet, context) => self().Preview(sheet, chargers, context));
         Upload(
             new("/spreadsheets", "importSpreadsheet", StaffRole.Operate,
-                "Import a CSV file of stations or drivers in the background.", s_ignore),
+                "Import a CSV or .xlsx file of stations or drivers in the background.", s_ignore),
             ControlJson.Default.SheetImportAnswer,
             (sheet, context) =>
             {

@@ -1,6 +1,8 @@
-using Tomada.Import.Ocpi;
 using Tomada.Ledger;
+using Tomada.Node.Imports;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
+using Tomada.Routing;
 
 namespace Tomada.Node.Control.Sheets;
 
@@ -17,14 +19,13 @@ internal sealed class SheetLocations
         (StationColumns.Location, each => SheetColumn.KeyOf(each.Name)),
         (StationColumns.Address, each => SheetColumn.KeyOf(each.Address)),
         (StationColumns.City, each => SheetColumn.KeyOf(each.City)),
-        (StationColumns.Latitude, each => each.LatitudeE6),
-        (StationColumns.Longitude, each => each.LongitudeE6),
         (StationColumns.Zone, each => each.TimeZone),
     ];
 
     private readonly LedgerState _state;
     private readonly CompanyId _self;
     private readonly SheetReport _report;
+    private readonly SheetZones _zones;
     private readonly Dictionary<LocationId, (PutLocation Location, int Line)> _read = [];
     private readonly Dictionary<string, int> _lastNumbers = [];
 
@@ -35,6 +36,7 @@ internal sealed class SheetLocations
     public SheetLocations(LedgerState state, CompanyId self, SheetReport report)
     {
         (_state, _self, _report) = (state, self, report);
+        _zones = new SheetZones(state.Edition, self.CountryCode, report);
         IEnumerable<LocationId> atBackends = state.Evses.Values
             .Where(each => each.Published.IsAtBackend).Select(each => each.Published.Location);
         foreach (LocationId id in
@@ -50,8 +52,49 @@ internal sealed class SheetLocations
     /// <param name="present">The location of its published EVSEs, if it has any.</param>
     public PutLocation Read(SheetRow[] rows, LocationId? present)
     {
-        Func<SheetColumn, SheetCell> cell = column => SheetCell.Shared(rows, column);
-        LocationId id = Identify(cell, present);
+        Func<SheetColumn, SheetCell> cell = column => CellOf(rows, column, present is null);
+        PutLocation location = Apply(Identify(cell, present), cell, rows[0].Line);
+        foreach (SheetRow row in rows)
+        {
+            GeoPoint own = new(
+                Degrees(row[StationColumns.Latitude], 90, location.LatitudeE6),
+                Degrees(row[StationColumns.Longitude], 180, location.LongitudeE6));
+            if (own.DistanceM(PointOf(location)) > UploadLimits.SheetSiteMeters)
+            {
+                _report.Warn(
+                    row.Line,
+                    $"The position is over {UploadLimits.SheetSiteMeters} m from the first one of "
+                    + "its location, which is kept. If it is another place, give it another name.",
+                    $"A posição fica a mais de {UploadLimits.SheetSiteMeters} m da primeira do "
+                    + "local, que é mantida. Se for outro lugar, dê-lhe outro nome.");
+            }
+        }
+
+        return location;
+    }
+
+    private static GeoPoint PointOf(PutLocation at) => new(at.LatitudeE6, at.LongitudeE6);
+
+    private static int Degrees(SheetCell angle, int max, int? stored) =>
+        angle.Number(-max, max, "°") is { } degrees
+            ? (int)Math.Round(degrees * Micro)
+            : stored ?? throw angle.Missing();
+
+    /// <summary>The first position counts. In a file without names, a new station's address is the
+    /// name of its location.</summary>
+    private static SheetCell CellOf(SheetRow[] rows, SheetColumn column, bool isNew)
+    {
+        if (column == StationColumns.Latitude || column == StationColumns.Longitude)
+        {
+            return (Array.Find(rows, row => !row[column].IsEmpty) ?? rows[0])[column];
+        }
+
+        bool isUnnamed = column == StationColumns.Location && isNew && !rows[0].Has(column);
+        return SheetCell.Shared(rows, isUnnamed ? StationColumns.Address : column);
+    }
+
+    private PutLocation Apply(LocationId id, Func<SheetColumn, SheetCell> cell, int line)
+    {
         if (_read.TryGetValue(id, out (PutLocation Location, int Line) first))
         {
             PutLocation again = Overlay(id, first.Location, cell);
@@ -72,11 +115,12 @@ internal sealed class SheetLocations
                 "O fuso não pode mudar enquanto o local tiver reservas. Deixe-o em branco.");
         }
 
-        _read[id] = (wanted, rows[0].Line);
+        _read[id] = (wanted, line);
         Index(wanted);
         if (_report.Count("LOCATIONS", published is null, wanted != published))
         {
             Changes.Add(wanted);
+            _zones.Check(line, wanted.TimeZone, PointOf(wanted));
         }
 
         return wanted;
@@ -127,7 +171,7 @@ internal sealed class SheetLocations
 
     private LocationId NewId(string name)
     {
-        string stem = SheetColumn.SlugOf(name, StemMax) is { Length: > 0 } slug ? slug : "location";
+        string stem = SheetCell.SlugOf(name, StemMax) is { Length: > 0 } slug ? slug : "location";
         while (true)
         {
             int number = _lastNumbers[stem] = _lastNumbers.GetValueOrDefault(stem) + 1;
@@ -154,35 +198,12 @@ internal sealed class SheetLocations
         SheetCell zone = cell(StationColumns.Zone);
         return wanted with
         {
-            TimeZone = zone.IsEmpty && known is not null ? known.TimeZone : ReadZone(zone, wanted),
+            TimeZone = zone.IsEmpty && known is not null
+                ? known.TimeZone
+                : _zones.Read(zone, PointOf(wanted)),
         };
 
         static string Text(SheetCell text, string? stored) =>
             text.Text(LedgerLimits.TextMax) ?? stored ?? throw text.Missing();
-
-        static int Degrees(SheetCell angle, int max, int? stored) =>
-            angle.Number(-max, max, "°") is { } degrees
-                ? (int)Math.Round(degrees * Micro)
-                : stored ?? throw angle.Missing();
-    }
-
-    private string ReadZone(SheetCell cell, PutLocation at)
-    {
-        string? zone = LocalClock.IsZone(_state.Edition, cell.Value)
-            ? cell.Value
-            : TimeZones.OfCity(cell.Value);
-        if (cell.IsEmpty)
-        {
-            zone = TimeZones.Of(_self.CountryCode, new(at.LatitudeE6, at.LongitudeE6));
-            _report.Warn(
-                "Locations without a time zone get the nearest one of your country. Check it.",
-                "Os locais sem fuso horário recebem o mais próximo do seu país. Confira-o.");
-        }
-
-        return zone is not null && LocalClock.IsZone(_state.Edition, zone)
-            ? zone
-            : throw cell.Invalid(
-                "Use a time zone such as America/Sao_Paulo.",
-                "Use um fuso horário como America/Sao_Paulo.");
     }
 }

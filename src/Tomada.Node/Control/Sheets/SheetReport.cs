@@ -1,6 +1,7 @@
 using Tomada.Api.Control;
 using Tomada.Node.Common;
 using Tomada.Node.Imports;
+using Tomada.Node.Roaming.Cards;
 
 namespace Tomada.Node.Control.Sheets;
 
@@ -15,6 +16,7 @@ internal sealed class SheetReport(Sheet sheet, bool isPortuguese)
     private readonly List<(string Kind, string Change)> _records = [];
     private readonly List<SheetRowAnswer> _rows = [];
     private readonly SortedSet<string> _warnings = new(StringComparer.Ordinal);
+    private readonly List<(int Line, string Text, bool IsOfValue)> _doubts = [];
 
     /// <summary>The number of records that are added or changed.</summary>
     public int Changes { get; private set; }
@@ -51,6 +53,20 @@ internal sealed class SheetReport(Sheet sheet, bool isPortuguese)
 
     public void Warn(string english, string portuguese) => _warnings.Add(Word(english, portuguese));
 
+    /// <summary>Warns about a row. Rows with the same text share one warning.</summary>
+    public void Warn(int line, string english, string portuguese) =>
+        _doubts.Add((line, Word(english, portuguese), false));
+
+    /// <summary>Shows how a cell is read. A file can have many such values, so they come last.
+    /// </summary>
+    public void Explain(SheetCell cell, string meaning)
+    {
+        string value = ControlProblem.Shorten(cell.Value);
+        _doubts.Add((
+            cell.Line,
+            Word($"'{value}' is read as {meaning}.", $"'{value}' é lido como {meaning}."), true));
+    }
+
     public string Word(string english, string portuguese) => isPortuguese ? portuguese : english;
 
     public SheetPreviewAnswer Describe() => new(
@@ -62,15 +78,19 @@ internal sealed class SheetReport(Sheet sheet, bool isPortuguese)
                    kind.Count(x => x == Unchanged)),
         ],
         [.. _rows],
-        [.. _problems.OrderBy(x => x.Cell.Line).Take(UploadLimits.SheetProblemsMax).Select(Name)],
-        _problems.Count, [.. sheet.OtherColumns], [.. _warnings]);
+        [.. GroupProblems().Take(UploadLimits.SheetProblemsMax).Select(Name)],
+        GroupProblems().Count(), [.. sheet.OtherColumns],
+        [
+            .. sheet.Warnings.Select(each => Word(each.English, each.Portuguese)), .. _warnings,
+            .. DescribeDoubts(),
+        ]);
 
     /// <exception cref="ControlProblemException">The file must not be imported.</exception>
     public void RequireValid(bool ignoresOtherColumns)
     {
-        if (_problems.MinBy(each => each.Cell.Line) is { } first)
+        if (GroupProblems().FirstOrDefault() is { } first)
         {
-            (int line, string column, _, string remedy) = Name(first);
+            (int line, string column, _, string remedy, _, _) = Name(first);
             throw ControlProblem.BadRequest(
                 $"Nothing was imported. Row {line}, column '{column}': {remedy}",
                 $"Nada foi importado. Linha {line}, coluna '{column}': {remedy}");
@@ -92,12 +112,46 @@ internal sealed class SheetReport(Sheet sheet, bool isPortuguese)
         _ => Unchanged,
     };
 
-    private SheetProblemAnswer Name(InvalidCellException problem)
+    private IEnumerable<InvalidCellException[]> GroupProblems() =>
+        from problem in _problems
+        let cell = problem.Cell
+        orderby cell.Line
+        group problem by (cell.Column, cell.Column.IsSecret ? "" : cell.Value, problem.Message)
+        into same
+        select same.ToArray();
+
+    private SheetProblemAnswer Name(InvalidCellException[] same)
     {
-        (int line, SheetColumn column, string value) = problem.Cell;
+        (int line, SheetColumn column, string value) = same[0].Cell;
+        string? heading = sheet.HeadingOf(column);
+        int[] lines = [.. same.Select(each => each.Cell.Line).Distinct()];
         return new SheetProblemAnswer(
-            line, sheet.HeadingOf(column) ?? Word(column.English, column.Portuguese),
+            line, heading ?? Word(column.English, column.Portuguese),
             column.IsSecret ? "" : ControlProblem.Shorten(value),
-            Word(problem.Message, problem.Portuguese));
+            heading is null && same[0].IsMissing
+                ? Word(
+                    "Add this column, or give its heading to the column that has these values.",
+                    "Inclua esta coluna ou dê este título à coluna que tem esses valores.")
+                : Word(same[0].Message, same[0].Portuguese),
+            [.. lines.Take(UploadLimits.SheetRowsNamedMax)], lines.Length);
+    }
+
+    private IEnumerable<string> DescribeDoubts()
+    {
+        ILookup<string, int> all = _doubts.OrderBy(each => (each.IsOfValue, each.Line))
+            .ToLookup(each => each.Text, each => each.Line);
+        foreach (IGrouping<string, int> same in all.Take(UploadLimits.SheetProblemsMax))
+        {
+            int[] lines = [.. same.Distinct()];
+            int more = lines.Length - UploadLimits.SheetRowsNamedMax;
+            yield return (lines.Length == 1 ? Word("Row ", "Linha ") : Word("Rows ", "Linhas "))
+                + string.Join(", ", lines.Take(UploadLimits.SheetRowsNamedMax))
+                + (more > 0 ? Word($" and {more} more", $" e mais {more}") : "") + $": {same.Key}";
+        }
+
+        if (all.Count - UploadLimits.SheetProblemsMax is > 0 and int left)
+        {
+            yield return Word($"Further warnings: {left}.", $"Outros avisos: {left}.");
+        }
     }
 }

@@ -1,3 +1,5 @@
+using Tomada.Node.Roaming.Cards;
+
 namespace Tomada.Node.Control.Sheets;
 
 /// <summary>The columns of a spreadsheet of stations. Each row is one connector.</summary>

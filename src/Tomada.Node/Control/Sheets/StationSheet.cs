@@ -43,9 +43,9 @@ internal sealed class StationSheet
                 .SelectMany(each => each.Evses, (_, each) => each.Evse),
         ];
         _identities = _known.ToDictionary(each => each.Key, each => each.Value.Id);
-        _evses = new SheetEvses(state, registry.Company);
         Locations = new SheetLocations(state, registry.Company, report);
         Details = new SheetDetails(state, registry.Company, report, ocpi);
+        _evses = new SheetEvses(state, registry.Company, report, Details);
         report.ReadEach(
             sheet.Rows.Select(row => (Row: row, Id: row[StationColumns.Station])).GroupBy(
                 each => (each.Id.Value.ToUpperInvariant(), each.Id.IsEmpty ? each.Row.Line : 0),
@@ -119,7 +119,7 @@ internal sealed class StationSheet
         _report.ReadEach(evses, own =>
         {
             ChargerEvse? old = served.FirstOrDefault(each => each.Id == own[0].Evse);
-            (PutEvse evse, ChargerEvse now) = _evses.Read(own, location.Location, key, old);
+            (PutEvse evse, ChargerEvse now) = _evses.Read(own, location, key, old);
             served = old is null ? served.Add(now) : served.Replace(old, now);
             CompareEvse(station, evse);
             details.Add(Describe(evse) + Details.ReadEvse(own, location.Location));

@@ -21,6 +21,11 @@ public sealed class SpreadsheetTests : IAsyncLifetime
 
         """;
 
+    private const string Columns =
+        "Station,Location,Address,City,Latitude,Longitude,Connector,Plug,kW,EVSE ID\n";
+
+    private const string Mall = "Mall,Road 1,Salvador,-12.9756,-38.5129";
+
     private const string Drivers = """
         Driver ID,Name,Plan,Card ID,Card label,Expires,Blocked
         C 1,Ana Conceição,basic,04:A2:2B:7A,Fleet 1001,01/02/2099,
@@ -64,7 +69,7 @@ public sealed class SpreadsheetTests : IAsyncLifetime
         await RejectAsync(Stations + "1,2E+11;1;CCS2;60;Posto São João", 5, "Station");
         await RejectAsync(Stations + "B;1;CCS;60;Posto São João", 5, "Plug");
         await RejectAsync(Stations + "B;1;Type 2;3700;Posto São João", 5, "Power (kW)");
-        await RejectAsync(Stations + "B;1;CCS2;60;Posto São João;;;-13", 5, "Latitude");
+        await RejectAsync(Stations + "B;1;CCS2;60;Posto São João;;;-130", 5, "Latitude");
         await RejectAsync(Stations + "B;1;CCS2;60;Praia", 5, "Address");
         Assert.Equal("LOCATIONS 1+0, EVSES 2+0, STATIONS 2+0", await ChangesAsync(Stations));
 
@@ -219,6 +224,152 @@ public sealed class SpreadsheetTests : IAsyncLifetime
         await _node.CallAsync("POST /spreadsheets/preview", Drivers, 403);
         await _node.CallAsync("POST /spreadsheets", Drivers, 403);
     }
+
+    [Fact]
+    public async Task A_location_keeps_its_first_position_and_names_the_rows_far_from_it()
+    {
+        const string File = Columns + $"""
+            A,{Mall},1,CCS2,60
+            A,,,,-12.9757,-38.5129,2,CCS2,60
+            B,Mall,,,-12.97572,-38.5129,1,CCS2,60
+            C,Mall,,,-12.99,-38.5129,1,CCS2,60
+            """;
+
+        Assert.Equal("LOCATIONS 1+0, EVSES 4+0, STATIONS 3+0", await ChangesAsync(File));
+        Assert.StartsWith("Row 5:", await WarningAsync(File, "250 m"), StringComparison.Ordinal);
+        Assert.All(
+            (await PreviewAsync(File)).Rows, row => Assert.Contains("-12.9756,", row.Details[0]));
+        await ImportAsync(File);
+        Assert.Equal("", await ChangesAsync(File));
+    }
+
+    [Fact]
+    public async Task A_position_gives_the_time_zone_and_doubtful_rows_are_named()
+    {
+        const string File = Columns + """
+            A,A,Road,Goiânia,-16.68,-49.25,1,CCS2,60
+            B,B,Road,Três Lagoas,-20.79,-51.70,1,CCS2,60
+            C,C,Road,Lisboa,38.72,-9.14,1,CCS,60
+            """;
+        const string Zoned = "Station,Location,Address,City,Lat,Lon,Plug,kW,Time zone\n";
+
+        SheetRowAnswer[] rows = (await PreviewAsync(File)).Rows;
+        Assert.EndsWith("America/Sao_Paulo", rows[0].Details[0], StringComparison.Ordinal);
+        Assert.EndsWith("Europe/Lisbon", rows[2].Details[0], StringComparison.Ordinal);
+        Assert.Contains("CCS2", rows[2].Details[1]);
+        Assert.Contains("Row 3:", await WarningAsync(File, "border"));
+        Assert.Contains("Row 4:", await WarningAsync(File, "country"));
+        await RejectAsync(Columns + "A,A,Road,Salvador,12.97,-38.51,1,CCS2,60", 2, "Time zone");
+        Assert.Contains(
+            "Row 2:",
+            await WarningAsync(Zoned + "A,A,Road,Salvador,0,0,CCS2,60,America/Bahia", "minus"));
+    }
+
+    [Fact]
+    public async Task Rows_with_one_number_are_the_plugs_of_one_EVSE()
+    {
+        const string File = Columns + $"""
+            A,{Mall},1,CCS2,50,dc
+            A,,,,,,1,CHAdeMO,50,
+            A,,,,,,2,Type 2,22,ac
+            """;
+        await RejectAsync(File + "\nA,,,,,,1,Schuko,3,other", 5, "Connector");
+        await RejectAsync(File + "\nA,,,,,,1,CCS2,50,dc", 5, "Connector");
+        Assert.Contains("Row 2:", await WarningAsync(Stations, "OCPP 2.0.1"));
+
+        await ImportAsync(File);
+        Assert.Equal(
+            ["dc=1", "ac=2"],
+            Gateway.Chargers[0].Evses.Select(x => $"{x.Id.Name}={string.Concat(x.Connectors)}"));
+        Assert.Equal("", await ChangesAsync(File));
+
+        const string Weaker = "Station,Connector,Plug,kW\nA,1,CHAdeMO,25";
+        Assert.Contains(
+            "CCS2 (50 kW), CHADEMO (25 kW)", (await PreviewAsync(Weaker)).Rows[0].Details[1]);
+        await RejectAsync("Station,Connector,kW\nA,1,25", 2, "Plug");
+    }
+
+    [Fact]
+    public async Task A_cell_can_list_plugs_and_the_address_can_name_the_location()
+    {
+        const string File = """
+            Station;Address;City;Lat;Lon;Plug
+            A;Road 1;Salvador;-12.97;-38.51;2x Combo Typ 2 150 kW, Schuko 2,3 kW
+            """;
+
+        Assert.Equal("LOCATIONS 1+0, EVSES 3+0, STATIONS 1+0", await ChangesAsync(File));
+        Assert.Contains("Row 2:", await WarningAsync(File, "several plugs"));
+        await ImportAsync(File);
+        Assert.Equal(
+            [150_000, 150_000, 2_300], Gateway.Chargers[0].Evses.Select(each => each.PowerMaxW));
+        Assert.Equal("", await ChangesAsync(File));
+    }
+
+    [Fact]
+    public async Task An_official_ID_in_the_column_EVSE_is_the_one_that_partners_get()
+    {
+        await ImportAsync(Columns + $"A,{Mall},1,CCS2,60");
+        const string File = Columns + $"""
+            A,{Mall},1,CCS2,60,DE*XYZ*E7
+            B,{Mall},1,CCS2,60,BR*AAA*E1001*1
+            B,{Mall},2,CCS2,60,BRAAAE10012
+            B,{Mall},3,CCS2,60,garage1
+            B,{Mall},4,CCS2,60,FRXYZE12
+            """;
+        Assert.Contains("Row 6:", await WarningAsync(File, "Official EVSE ID"));
+
+        await ImportAsync(File);
+        LocationDetailsAnswer now =
+            (await _node.CallAsync("GET /location-details?location=br-aaa/mall"))
+                .Deserialize(ControlJson.Default.LocationDetailsAnswer)!;
+        Assert.Equal(
+            ["BR*AAA*E1001*1", "BRAAAE10012", "DE*XYZ*E7"],
+            now.Evses.Select(x => x.OfficialId).OfType<string>().Order(StringComparer.Ordinal));
+        Assert.Equal("", await ChangesAsync(File));
+    }
+
+    [Fact]
+    public async Task More_official_IDs_than_a_location_stores_are_rejected_before_any_write()
+    {
+        string file = Columns.Replace("EVSE ID", "Official EVSE ID", StringComparison.Ordinal)
+            + string.Concat(Enumerable.Range(0, 1_000)
+                .Select(n => $"A{n},{Mall},1,CCS2,60,BR*ABC*E{n}\n"));
+
+        Assert.Contains("too many", Assert.Single((await PreviewAsync(file)).Problems).Remedy);
+    }
+
+    [Fact]
+    public async Task A_problem_is_reported_once_for_its_column_or_value()
+    {
+        string rows = string.Concat(
+            Enumerable.Range(0, 300).Select(n => $"A{n},{Mall},1,fast {n % 2},60\n"));
+
+        SheetPreviewAnswer values = await PreviewAsync(Columns + rows);
+        SheetPreviewAnswer column = await PreviewAsync("Remark" + Columns[7..] + rows);
+
+        Assert.Equal(["fast 0", "fast 1"], values.Problems.Select(each => each.Value));
+        Assert.Equal((2, 1), (values.ProblemCount, column.ProblemCount));
+        Assert.Contains("Add this column", column.Problems[0].Remedy);
+    }
+
+    [Fact]
+    public async Task Cards_are_read_with_short_years_marks_and_the_headings_of_a_card_file()
+    {
+        const string Export = "id,visualID,name,Expires,Blocked,whitelist\n"
+            + "04A22B7A,1001,Ana,12/31/35,✓,never";
+        SheetPreviewAnswer preview = await PreviewAsync(Export);
+        Assert.Empty(preview.OtherColumns);
+        Assert.Equal(
+            "Card 04A22B7A · 1001 · until 2035-12-31 · blocked", preview.Rows[0].Details[0]);
+
+        // A customer number is not a card.
+        Assert.Equal(["ID"], (await PreviewAsync("ID,Name\n1001,Ana")).OtherColumns);
+        Assert.Equal(["ID"], (await PreviewAsync("ID,Name,Card\n12345678,Ana,CAFE")).OtherColumns);
+        await RejectAsync("Name,Card,Active\nAna,CAFE01,✓\nBia,CAFE02,", 3, "Active");
+    }
+
+    private async Task<string> WarningAsync(string file, string words) => Assert.Single(
+        (await PreviewAsync(file)).Warnings, x => x.Contains(words, StringComparison.Ordinal));
 
     private async Task<StaffSearchAnswer> SearchAsync(string text) =>
         (await _node.CallAsync("POST /search", $$"""{"text":"{{text}}"}"""))

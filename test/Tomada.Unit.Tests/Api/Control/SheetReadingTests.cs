@@ -1,6 +1,8 @@
 using System.Text;
+using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Sheets;
+using Tomada.Node.Roaming.Cards;
 
 namespace Tomada.Api.Tests.Control;
 
@@ -47,6 +49,87 @@ public sealed class SheetReadingTests
     }
 
     [Theory]
+    [InlineData("IEC_62196_T2", "Typ 2|Type-2|Tipo 2|T2|MENNEKES.M|Type 2 Mennekes (IEC62196)")]
+    [InlineData("IEC_62196_T1", "Type 1|T1|J1772|SAE J-1772|IEC 62196-2 Type 1")]
+    [InlineData("IEC_62196_T2_COMBO", "CCS2|CCS Combo 2|Combo Typ 2|Type 2 CCS|CCS (Tipo 2)")]
+    [InlineData("IEC_62196_T1_COMBO", "CCS 1|J1772COMBO|CCS Type 1|Combo 1|IEC_62196_T1_COMBO")]
+    [InlineData("CHADEMO", "CHAdeMO|JEVS G105 (CHAdeMO) DC")]
+    [InlineData("DOMESTIC_F", "Schuko|Type F")]
+    [InlineData("DOMESTIC_G", "3-pin Type G (BS1363)")]
+    [InlineData("IEC_62196_T3C", "Type 3C")]
+    [InlineData("GBT_DC", "GB/T DC|GBT_DC")]
+    [InlineData("SAE_J3400", "NACS|Tesla (NACS)|J3400")]
+    [InlineData(null, "CCS|Tesla|GB/T|Type 3|Type 2 DC|Type 1/Type 2|CCS2 or CHAdeMO|Type 22|AC")]
+    public void A_plug_is_found_by_its_keywords_among_other_words(string? plug, string names)
+    {
+        for (int seed = 0; seed < 300; seed++)
+        {
+            Random random = new(seed);
+            string name = Pick(random, "", "1x ", "Kupplung ", "22 kW ")
+                + Pick(random, names.Split('|'))
+                + Pick(random, "", " Steckdose", " (tethered)", " 7,4kW", " - 32 A", " Mode 3");
+            name = Pick(random, name, name.ToUpperInvariant(), name.ToLowerInvariant());
+
+            Assert.Equal(
+                (name, plug is null ? null : ConnectorStandards.Find(plug)),
+                (name, SheetPlugs.Find(name, isInEurope: false)));
+        }
+    }
+
+    [Fact]
+    public void Every_OCPI_name_is_its_own_plug() => Assert.All(
+        ConnectorStandards.Names,
+        name => Assert.Equal(ConnectorStandards.Find(name), SheetPlugs.Find(name, false)));
+
+    [Theory]
+    [InlineData("Schuko 2,3 kW", 1)]
+    [InlineData("Type 2 (socket, shuttered)", 1)]
+    [InlineData("Type 2 3x32A", 1)]
+    [InlineData("Type 2 22kW (x2)", 2)]
+    [InlineData("CCS2+CHAdeMO,", 2)]
+    [InlineData("2 x CCS2,CHAdeMO\nType 2 43 kW", 4)]
+    public void A_cell_has_one_row_for_each_plug(string cell, int plugs) =>
+        Assert.Equal(plugs, SheetPlugs.Split(RowOf(cell, "50")).Length);
+
+    [Fact]
+    public void An_AC_plug_does_not_get_the_power_of_a_DC_plug() =>
+        Assert.Throws<InvalidCellException>(() => SheetPlugs.Split(RowOf("CCS2+Type 2", "50")));
+
+    [Theory]
+    [InlineData("CCS2", "1 x 50kW fast", 50_000)]
+    [InlineData("CCS2 50 kW", "", 50_000)]
+    [InlineData("CCS2 50 kW", "25", 25_000)]
+    [InlineData("CCS2", "1 200 kW", null)]
+    [InlineData("CCS2", "50 kW or 150 kW", null)]
+    public void The_power_is_the_lower_of_the_row_and_its_plug(string plug, string power, int? w)
+    {
+        int Read() => SheetConnector
+            .Read(RowOf(plug, power), ConnectorStandard.Iec62196T2Combo, 1, null).MaxPowerW;
+
+        Assert.Equal(w, Record.Exception(() => Read()) is InvalidCellException ? null : Read());
+    }
+
+    [Fact]
+    public void A_long_row_is_named_with_its_limit()
+    {
+        byte[] file = Encoding.UTF8.GetBytes("Name\nAna\n" + new string('a', 70_000));
+
+        Assert.Contains(
+            $"Row 3 has more than {CardLimits.RowLengthMax}",
+            Assert.Throws<ControlProblemException>(() => new Sheet(file)).Message);
+    }
+
+    [Fact]
+    public void A_legacy_encoding_gets_a_warning_with_its_first_row()
+    {
+        const string Table = "Station,City\nA,Krakow\nB,Łódź\nC,Łódź";
+        Sheet polish = new(CodePagesEncodingProvider.Instance.GetEncoding(1250)!.GetBytes(Table));
+
+        Assert.Matches("row 3.*CSV UTF-8", Assert.Single(polish.Warnings).English);
+        Assert.Empty(new Sheet(Encoding.UTF8.GetBytes(Table)).Warnings);
+    }
+
+    [Theory]
     [InlineData("PK\u0003\u0004", "Save As")]
     [InlineData("", "no header")]
     [InlineData("Name,Nome\nAna,Ana", "mean the same")]
@@ -57,4 +140,10 @@ public sealed class SheetReadingTests
             Assert.Throws<ControlProblemException>(() => new Sheet(Encoding.UTF8.GetBytes(file)))
                 .Message,
             StringComparison.Ordinal);
+
+    private static string Pick(Random random, params string[] choices) =>
+        choices[random.Next(choices.Length)];
+
+    private static SheetRow RowOf(string plug, string power) =>
+        new Sheet(Encoding.UTF8.GetBytes($"Station,Plug,kW\nA,\"{plug}\",{power}")).Rows[0];
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using Tomada.Api.Control;
+using Tomada.Api.Tests.Control;
 using Tomada.Node.Common;
 using Tomada.Node.Roaming.Cards;
 using static Tomada.Node.Tests.Cards.CardWorld;
@@ -27,6 +28,7 @@ public sealed class CardImportTests : IAsyncDisposable
     [InlineData("utf-16", "\uFEFFid\tlabel\tcar\texpires\r\n00A22B7A\tJoão\tana\t2030-12-31\r\n")]
     [InlineData("utf-16BE", "id,label,driver,expires\n00A22B7A,João,ana,2030-12-31")]
     [InlineData("latin1", "Cartão;Rótulo;Motorista;Validade\n00 A2 2B 7A;João;ana;31.12.2030")]
+    [InlineData("utf-8", "ID do cartão;Card label;Driver ID;Expires\n00A22B7A;João;ana;31/12/30")]
     public void A_file_is_read_as_people_save_it(string encoding, string csv)
     {
         using MemoryStream file = new(Encoding.GetEncoding(encoding).GetBytes(csv));
@@ -53,7 +55,11 @@ public sealed class CardImportTests : IAsyncDisposable
     [InlineData("id,lost\nCAFE01,yes", "Line 1: Unknown column 'lost'")]
     [InlineData("id,uid\n1,CAFE01", "Line 1: Columns 'id' and 'uid' mean the same")]
     [InlineData("CAFE01,ana", "The file has no header")]
-    [InlineData("PK\u0003\u0004\0", "Line 1 is not text")]
+    [InlineData("PK\u0003\u0004\0", "is neither .xlsx nor CSV")]
+    [InlineData("id,blocked\nCAFE01,?", "Line 2: The value of 'blocked' is invalid")]
+    [InlineData("id,active\nCAFE01,x", "Line 2: The value of 'valid' is invalid")]
+    [InlineData("id,active\nCAFE01,\nCAFE02,✓", "Line 3: The column 'valid' has check marks")]
+    [InlineData("id,whitelist\nCAFE01,✗", "Line 2: The whitelist is invalid")]
     [InlineData("id\n", "The file has no cards")]
     public void An_invalid_file_adds_nothing_and_its_error_has_no_ID(string csv, string error)
     {
@@ -61,6 +67,29 @@ public sealed class CardImportTests : IAsyncDisposable
         Assert.Contains(error, message, StringComparison.Ordinal);
         Assert.DoesNotContain("CAFE", message, StringComparison.Ordinal);
         Assert.Empty(All);
+    }
+
+    [Theory]
+    [InlineData("blocked", "✓ ✔️ ☑ ✅ x X • *", "BLOCKED")]
+    [InlineData("blocked", "☐ - —", "VALID")]
+    [InlineData("active", "✓ ✔️ ✅", "VALID")]
+    [InlineData("active", "✗ ❌ ☐", "BLOCKED")]
+    [InlineData("status", "✗ ❌", "BLOCKED")]
+    public void A_mark_is_read_as_on_a_form(string column, string marks, string status)
+    {
+        string[] rows = [.. marks.Split(' ').Select((mark, i) => $"CAFE0{i},{mark}")];
+        ImportCsv(A, string.Join('\n', [$"id,{column}", .. rows]));
+        Assert.Equal(rows.Select(_ => status), All.Select(card => card.Status));
+    }
+
+    [Fact]
+    public void A_workbook_is_imported_like_a_CSV_file()
+    {
+        using MemoryStream file = new(Xlsx.Of(
+            [["id", "label", "blocked"], [(4_123_456, "00000000"), "Silva, Ana", true]]));
+        A.Import(file, new());
+        Assert.Equal(
+            [("04123456", "Silva, Ana", "BLOCKED")], All.Select(x => (x.Id, x.Label, x.Status)));
     }
 
     [Fact]

@@ -125,7 +125,7 @@
         <input
           type="file"
           multiple
-          accept=".csv,.tsv,.txt,.xlsx,.xls,.ods,.json,.jsonl,.gz"
+          accept=".csv,.tsv,.txt,.xlsx,.json,.jsonl,.gz"
           disabled={isReading || !$may('operate')}
           onclick={({ currentTarget }) => (currentTarget.value = '')}
           onchange={choose}

@@ -42,6 +42,11 @@
   const needsGateway = $derived(hasStations && gateway.data?.mode === 'OFF');
   const changes = $derived(preview.counts.reduce((sum, each) => sum + each.added + each.changed, 0));
 
+  function linesOf({ lines, lineCount }: Schemas['SheetProblem']): string {
+    const [named, n] = [lines.join(', '), lineCount - lines.length];
+    return n > 0 ? $t('lines.more', { lines: named, n }) : named;
+  }
+
   async function start() {
     if (needsGateway) {
       await control.post('/ocpp/gateway', { listen });
@@ -57,7 +62,7 @@
   <p class="note bad" role="alert">{$t('problems', { n: preview.problemCount })}</p>
   <Table
     label={$t('problems.list')}
-    rows={preview.problems.map((each, id) => ({ ...each, id }))}
+    rows={preview.problems.map((each, id) => ({ ...each, line: linesOf(each), id }))}
     columns={problemKeys.map((key) => ({ key, label: $t(key) }))}
     idOf={(row) => String(row.id)}
   >

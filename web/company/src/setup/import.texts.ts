@@ -12,8 +12,8 @@ export const t = texts({
   ],
   files: ['Files', 'Arquivos'],
   'files.hint': [
-    'One spreadsheet saved as CSV, or OCPI locations together with their tariffs as JSON.',
-    'Uma planilha salva como CSV, ou locais OCPI junto com as tarifas deles em JSON.',
+    'One spreadsheet as .xlsx or CSV UTF-8, or OCPI locations together with their tariffs as JSON.',
+    'Uma planilha em .xlsx ou CSV UTF-8, ou locais OCPI junto com as tarifas deles em JSON.',
   ],
   tooLarge: [
     'The files are larger than {size} MiB. Split them into parts.',

@@ -1,0 +1,122 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Tomada.Ledger;
+using Tomada.Node.Evses;
+using Tomada.Node.Roaming.Cards;
+
+namespace Tomada.Node.Control.Sheets;
+
+/// <summary>Reads the names of plugs by their keywords, and cells that list several.</summary>
+internal static partial class SheetPlugs
+{
+    private static readonly Dictionary<string, ConnectorStandard> s_ocpiNames =
+        ConnectorStandards.Names.ToDictionary(
+            SheetColumn.KeyOf, name => ConnectorStandards.Find(name)!.Value);
+
+    /// <summary>Returns the plug that a text names; null if it names none or several.</summary>
+    /// <param name="text">A name such as "AC Typ 2 Steckdose".</param>
+    /// <param name="isInEurope">Whether CCS without a number can only be CCS2.</param>
+    public static ConnectorStandard? Find(string text, bool isInEurope)
+    {
+        string words = Separators()
+            .Replace(Count().Replace(Power().Replace(SearchWords.Fold(text), " "), " "), " ");
+        if (s_ocpiNames.TryGetValue(SheetColumn.KeyOf(words), out ConnectorStandard exact))
+        {
+            return exact;
+        }
+
+        HashSet<string> found =
+        [
+            .. from match in Keyword().Matches(words)
+               from named in match.Groups.Values.Skip(1)
+               where named.Success
+               select named.Name,
+        ];
+        (bool isAc, bool isDc) = (found.Remove("ac"), found.Remove("dc"));
+        return string.Join(' ', found.Order(StringComparer.Ordinal)) switch
+        {
+            "combo two" => ConnectorStandard.Iec62196T2Combo,
+            "combo" when isInEurope => ConnectorStandard.Iec62196T2Combo,
+            "combo one" => ConnectorStandard.Iec62196T1Combo,
+            "two" when !isDc => ConnectorStandard.Iec62196T2,
+            "one" when !isDc => ConnectorStandard.Iec62196T1,
+            "gbt" when isAc != isDc => isDc ? ConnectorStandard.GbtDc : ConnectorStandard.GbtAc,
+            var name => ConnectorStandards.Find(name),
+        };
+    }
+
+    /// <summary>Returns the power in a text such as "Typ 2 22 kW"; null unless it has just one.
+    /// </summary>
+    public static string? PowerIn(string text) =>
+        Power().Matches(text) is [var only] ? only.Groups[1].Value : null;
+
+    /// <summary>Drops the words around a power such as "1 x 50kW fast", unless they have digits.
+    /// </summary>
+    public static string PlainPower(string text) =>
+        Count().Replace(Power().Replace(text, " "), " ").Any(x => char.IsDigit(x) || x == '-')
+            ? text
+            : PowerIn(text) ?? text;
+
+    /// <summary>Returns one row for each plug of a cell such as "2x CCS2, Type 2 22 kW".</summary>
+    public static SheetRow[] Split(SheetRow row)
+    {
+        SheetCell cell = row[StationColumns.Plug];
+        string oneLine = cell.Value.Replace(Workbook.LineBreak, ';').ReplaceLineEndings(";");
+        string list = (cell with { Value = oneLine }).Text(LedgerLimits.TextMax) ?? "";
+        string[] plugs =
+        [
+            .. from part in Delimiter().Split(list)
+               where !string.IsNullOrWhiteSpace(part)
+               let count = Count().Match(Power().Replace(part, " ")).Groups["count"]
+               from copy in Enumerable.Range(
+                   0, count.Success ? int.Parse(count.Value, CultureInfo.InvariantCulture) : 1)
+               select part.Trim(),
+        ];
+        if (plugs.Length < 2)
+        {
+            return [row];
+        }
+
+        // The row's power is that of its DC plugs.
+        ILookup<bool?, string> byCurrent = plugs.ToLookup(each =>
+            Find(each, isInEurope: true) is { } plug ? SheetConnector.IsDc(plug) : (bool?)null);
+        if (byCurrent.Contains(true) && byCurrent[false].Any(each => PowerIn(each) is null))
+        {
+            throw cell.Invalid(
+                "This cell has AC and DC plugs. Add the power to each AC plug, as in Type 2 22 kW.",
+                "Há plugues AC e DC na célula. Dê a potência de cada AC, como em Tipo 2 22 kW.");
+        }
+
+        return Array.ConvertAll(plugs, plug => row.With(StationColumns.Plug, plug));
+    }
+
+    /// <summary>A group in capitals is the plug with that OCPI name.</summary>
+    [GeneratedRegex(
+        """
+        (?<combo>ccs|combo) (\ ?((?<one>1)|(?<two>2))(?!\d))?
+        | (type?|tipo|\bt) \ ? ((?<one>1)|(?<two>2))(?!\d)
+        | (?<one>j\ ?1772) | (?<two>mennekes)
+        | (?<CHADEMO>cha\ ?de\ ?mo) | (?<SAE_J3400>\bnacs\b|j\ ?3400) | (?<gbt>\bgb\ ?t\b)
+        | (?<DOMESTIC_F>schuko) | (?<DOMESTIC_G>bs\ ?1363) | (?<DOMESTIC_N>nbr\ ?14136)
+        | (type?|tipo) \ ? (
+            (?<IEC_62196_T3A>3\ ?a) | (?<IEC_62196_T3C>3\ ?c) | (?<DOMESTIC_E>e) | (?<DOMESTIC_F>f)
+            | (?<DOMESTIC_G>g) | (?<DOMESTIC_N>n))\b
+        | \b((?<ac>ac|ca)|(?<dc>dc|cc))\b
+        """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
+    private static partial Regex Keyword();
+
+    [GeneratedRegex(@"(?<![0-9.,])([0-9]+(?:[.,][0-9]+)?)\s*kW(?!h)", RegexOptions.IgnoreCase)]
+    private static partial Regex Power();
+
+    [GeneratedRegex(
+        @"^\s*(?<count>[1-9][0-9]?)\s*[xX×]|(?<!\w)[xX×]\s*(?<count>[1-9])(?![\w.,])")]
+    private static partial Regex Count();
+
+    /// <summary>Leaves decimal commas, and commas in parentheses.</summary>
+    [GeneratedRegex(@"([;+|]|(?<![0-9]),|,(?![0-9]))(?![^(]*\))", RegexOptions.ExplicitCapture)]
+    private static partial Regex Delimiter();
+
+    [GeneratedRegex("[^a-z0-9]+")]
+    private static partial Regex Separators();
+}

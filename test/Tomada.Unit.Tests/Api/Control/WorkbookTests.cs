@@ -1,0 +1,124 @@
+using System.Globalization;
+using System.Text;
+using Tomada.Common;
+using Tomada.Node.Common;
+using Tomada.Node.Control.Sheets;
+using Tomada.Node.Imports;
+using Tomada.Node.Roaming.Cards;
+
+namespace Tomada.Api.Tests.Control;
+
+public sealed class WorkbookTests
+{
+    private static readonly object?[][] s_drivers = [["Name"], ["Ana"]];
+
+    [Fact]
+    public void A_workbook_has_the_cells_and_row_numbers_of_its_CSV_file()
+    {
+        object?[] values =
+            [null, "Łódź", "a, b", "a;b|c", "\"x\" y", "N/A", "007", "=1+1", 7.4, -12.9756, 22];
+        SheetColumn[] columns = [StationColumns.Station, StationColumns.City, StationColumns.Power];
+        for (int seed = 0; seed < 100; seed++)
+        {
+            Random random = new(seed);
+            object?[][] table =
+            [
+                .. Enumerable.Repeat<object?[]>(["Stations, 2026"], random.Next(2)),
+                .. Enumerable.Repeat<object?[]>([], random.Next(2)),
+                ["Station", "City", "Power (kW)"],
+                .. Enumerable.Range(0, 20).Select(_ => random.GetItems(values, random.Next(4))),
+            ];
+            string csv = string.Join('\n', table.Select(row => string.Join(',', row.Select(
+                cell => Csv.Quote(Convert.ToString(cell, CultureInfo.InvariantCulture) ?? "")))));
+
+            Assert.Equal(Cells(Encoding.UTF8.GetBytes(csv)), Cells(Xlsx.Of(table)));
+        }
+
+        IEnumerable<SheetCell> Cells(byte[] file) =>
+            new Sheet(file).Rows.SelectMany(row => columns, (row, column) => row[column]);
+    }
+
+    [Fact]
+    public void A_cell_is_read_as_it_is_shown_and_lost_digits_are_noticed()
+    {
+        object?[] cells =
+        [
+            (1_310_100, "00000\\-000"), (49_674, "dd/mm/yy"), 0.1 + 0.2, false, "#REF!", "#N/A",
+            (120_000, "0.00E+00"), 1234567890123456d,
+        ];
+        Sheet sheet = new(Xlsx.Of(
+            [["Name", "Card\nID"], .. cells.Select(cell => new[] { "Ana", cell })]));
+
+        string[] read = [.. sheet.Rows.Select(row => row[DriverColumns.Card].Value)];
+        Assert.Equal(["01310-100", "2035-12-31", "0.3", "False", "#REF!", ""], read[..6]);
+        Assert.All(read[6..], each => Assert.True(CardId.IsSpreadsheetNumber(each), each));
+    }
+
+    [Fact]
+    public void Merged_rows_share_their_value()
+    {
+        Sheet sheet = new(Xlsx.Of(
+            [["Name", "Blocked"], ["Ana", "yes"], ["Bia"], ["Caio"]],
+            "<mergeCells><mergeCell ref='B2:B3'/></mergeCells>"));
+
+        Assert.Equal(["yes", "yes", ""], sheet.Rows.Select(x => x[DriverColumns.Blocked].Value));
+    }
+
+    [Fact]
+    public void The_first_visible_table_is_read_and_a_second_one_gets_a_warning()
+    {
+        string other = Xlsx.Data([["Name"], ["Bia"]]);
+        (string, string)[] sheets =
+        [
+            ("hidden", other), ("visible", Xlsx.Data([])), ("visible", Xlsx.Data(s_drivers)),
+            ("visible", Xlsx.Data([])), ("visible", other),
+        ];
+        Sheet sheet = new(Xlsx.Pack(sheets));
+
+        Assert.Equal("Ana", Assert.Single(sheet.Rows)[DriverColumns.Name].Value);
+        Assert.Contains("'S2'", Assert.Single(sheet.Warnings).English);
+        Assert.Empty(new Sheet(Xlsx.Pack(sheets[..^1])).Warnings);
+    }
+
+    [Fact]
+    public void A_small_file_cannot_expand_beyond_the_limits()
+    {
+        string repeated = string.Concat(Enumerable.Repeat("<row><c t='s'><v>0</v></c></row>", 600));
+        byte[][] files =
+        [
+            Xlsx.Of(s_drivers, new string(' ', CardLimits.WorkbookBytesMax)),
+            Xlsx.Pack(
+                [("visible", $"<sheetData>{repeated}</sheetData>")],
+                $"<si><t>{new string('a', 30_000)}</t></si>"),
+            Xlsx.Pack(
+                [("visible", "<sheetData><row r='999999'><c r='XFD999999'><v>1</v></c></row>"
+                    + "</sheetData>")]),
+        ];
+
+        Assert.All(files, file => Assert.Contains("16 MiB", ProblemOf(file)));
+        Assert.Contains(
+            $"more than {UploadLimits.SheetRowsMax} rows",
+            ProblemOf(Xlsx.Of(
+                [["Name"], .. Enumerable.Repeat(s_drivers[1], UploadLimits.SheetRowsMax + 1)])));
+    }
+
+    [Fact]
+    public void A_damaged_workbook_is_read_or_gets_a_remedy()
+    {
+        for (int seed = 0; seed < 300; seed++)
+        {
+            Random random = new(seed);
+            char[] xml = Xlsx.Data([["Name", "Card"], ["Ana", (7, "dd/mm/yy")]]).ToCharArray();
+            xml[random.Next(xml.Length)] = "<>'9A-"[random.Next(6)];
+            byte[] file = seed % 2 == 0 ? Xlsx.Pack([("visible", new(xml))]) : Xlsx.Of(s_drivers);
+            file[random.Next(file.Length)] ^= (byte)(seed % 2 * random.Next(256));
+
+            Assert.True(
+                Record.Exception(() => new Sheet(file)) is null or ControlProblemException,
+                $"seed {seed}");
+        }
+    }
+
+    private static string ProblemOf(byte[] file) =>
+        Assert.Throws<ControlProblemException>(() => new Sheet(file)).Message;
+}
