@@ -129,7 +129,9 @@ internal sealed class CsvText : TextReader
         {
             if (next == 0)
             {
-                throw Workbook.Unreadable();
+                throw ControlProblem.BadRequest(
+                    $"Row {_lines} is not text. Save the file as .xlsx or CSV UTF-8.",
+                    $"A linha {_lines} não é texto. Salve o arquivo como .xlsx ou CSV UTF-8.");
             }
 
             if (_line.Length == CardLimits.RowLengthMax)

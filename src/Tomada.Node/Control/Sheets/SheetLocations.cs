@@ -117,10 +117,10 @@ internal sealed class SheetLocations
 
         _read[id] = (wanted, line);
         Index(wanted);
+        _zones.Check(line, wanted.TimeZone, PointOf(wanted));
         if (_report.Count("LOCATIONS", published is null, wanted != published))
         {
             Changes.Add(wanted);
-            _zones.Check(line, wanted.TimeZone, PointOf(wanted));
         }
 
         return wanted;

@@ -98,9 +98,8 @@ internal static partial class SheetPlugs
         | (?<one>j\ ?1772) | (?<two>mennekes)
         | (?<CHADEMO>cha\ ?de\ ?mo) | (?<SAE_J3400>\bnacs\b|j\ ?3400) | (?<gbt>\bgb\ ?t\b)
         | (?<DOMESTIC_F>schuko) | (?<DOMESTIC_G>bs\ ?1363) | (?<DOMESTIC_N>nbr\ ?14136)
-        | (type?|tipo) \ ? (
-            (?<IEC_62196_T3A>3\ ?a) | (?<IEC_62196_T3C>3\ ?c) | (?<DOMESTIC_E>e) | (?<DOMESTIC_F>f)
-            | (?<DOMESTIC_G>g) | (?<DOMESTIC_N>n))\b
+        | (type?|tipo) \ ?3\ ? ((?<IEC_62196_T3A>a) | (?<IEC_62196_T3C>c))\b
+        | (type?|tipo) \ ((?<DOMESTIC_E>e)|(?<DOMESTIC_F>f)|(?<DOMESTIC_G>g)|(?<DOMESTIC_N>n))\b
         | \b((?<ac>ac|ca)|(?<dc>dc|cc))\b
         """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
@@ -114,7 +113,9 @@ internal static partial class SheetPlugs
     private static partial Regex Count();
 
     /// <summary>Leaves decimal commas, and commas in parentheses.</summary>
-    [GeneratedRegex(@"([;+|]|(?<![0-9]),|,(?![0-9]))(?![^(]*\))", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"([;+|&]|(?<![0-9]),|,(?![0-9])| and |(?<![Tt]ype|[Tt]ipo) e )(?![^(]*\))",
+        RegexOptions.ExplicitCapture)]
     private static partial Regex Delimiter();
 
     [GeneratedRegex("[^a-z0-9]+")]

@@ -204,6 +204,8 @@ END
   for format in csv xlsx parquet jsonl; do
     soon 'Wrote' tomada company statement 1 --out "statement.$format" "${a[@]}"
   done
+  # The native executable must be able to read a workbook, although this one has no cards.
+  rejected 'header|Line [0-9]' tomada card import statement.xlsx "${a[@]}"
   ok '' tomada company reconcile 1 statement.csv "${a[@]}"
   ok '' tomada company invoices 1 --issue --out invoices "${a[@]}"
   ok '%PDF' sh -c 'head -c 4 invoices/*.pdf'

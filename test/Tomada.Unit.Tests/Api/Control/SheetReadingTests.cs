@@ -87,6 +87,7 @@ public sealed class SheetReadingTests
     [InlineData("Type 2 3x32A", 1)]
     [InlineData("Type 2 22kW (x2)", 2)]
     [InlineData("CCS2+CHAdeMO,", 2)]
+    [InlineData("CCS2 e CHAdeMO", 2)]
     [InlineData("2 x CCS2,CHAdeMO\nType 2 43 kW", 4)]
     public void A_cell_has_one_row_for_each_plug(string cell, int plugs) =>
         Assert.Equal(plugs, SheetPlugs.Split(RowOf(cell, "50")).Length);
@@ -132,6 +133,7 @@ public sealed class SheetReadingTests
     [Theory]
     [InlineData("PK\u0003\u0004", "Save As")]
     [InlineData("", "no header")]
+    [InlineData("Name\nA\0na", "Row 2 is not text")]
     [InlineData("Name,Nome\nAna,Ana", "mean the same")]
     [InlineData("Name,Notes\nAna,\"open\nBia,x\n", "row 2 does not end")]
     public void A_file_that_is_no_table_gets_a_remedy(string file, string remedy) =>

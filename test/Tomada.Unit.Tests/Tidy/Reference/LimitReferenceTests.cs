@@ -61,6 +61,7 @@ public partial class LimitReferenceTests
         ("Trip planning in a node", "Node.Devices", "TripPlanLimits"),
         ("Map", "Node", "MapLimits"),
         ("Map uploads", "Node", "MapUploadLimits"),
+        ("Time zones", "Import", "ZoneLimits"),
         ("Road import", "Import", "OsmLimits"),
         ("Audit", "Audit", "AuditLimits"),
         ("Node startup and database", "Node.Platform", "NodeLimits"),
