@@ -1034,7 +1034,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Check a CSV file of stations or drivers, and list the changes that it makes.
+         * Check a CSV or .xlsx file of stations or drivers, and list its changes.
          * @description Role: `operate`.
          */
         post: operations["previewSpreadsheet"];
@@ -1054,7 +1054,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Import a CSV file of stations or drivers in the background.
+         * Import a CSV or .xlsx file of stations or drivers in the background.
          * @description Role: `operate`.
          */
         post: operations["importSpreadsheet"];
@@ -1154,7 +1154,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Add all cards of a CSV file, or none.
+         * Add all cards of a CSV or .xlsx file, or none.
          * @description Role: `operate`.
          */
         post: operations["importCards"];
@@ -9137,11 +9137,11 @@ export interface components {
             counts: components["schemas"]["SheetCount"][];
             /** @description The charging stations or drivers. */
             rows: components["schemas"]["SheetRow"][];
-            /** @description The first invalid rows. Any of them prevents the import. */
+            /** @description The first problems. Any of them prevents the import. */
             problems: components["schemas"]["SheetProblem"][];
             /**
              * Format: int32
-             * @description The number of all invalid rows.
+             * @description The number of all problems.
              */
             problemCount: number;
             /** @description The headings of the columns that are not imported. */
@@ -9149,11 +9149,11 @@ export interface components {
             /** @description Things to check, in the request's language. */
             warnings: string[];
         };
-        /** @description An invalid cell. */
+        /** @description An invalid value, or a missing one, in all the rows that have it. */
         SheetProblem: {
             /**
              * Format: int32
-             * @description Its line in the file.
+             * @description Its first line in the file.
              */
             line: number;
             /** @description The heading of its column. */
@@ -9162,6 +9162,13 @@ export interface components {
             value: string;
             /** @description How to correct it, in the request's language. */
             remedy: string;
+            /** @description The first lines that have it. */
+            lines: number[];
+            /**
+             * Format: int32
+             * @description The number of all lines that have it.
+             */
+            lineCount: number;
         };
         /** @description A charging station or driver in a spreadsheet. */
         SheetRow: {
