@@ -26,7 +26,7 @@
       {#each accounts as account (account)}
         <p class="row spread">
           <span>{$t(`journal.${account}`)}</span>
-          <strong>{sums[account].map((each) => $cash(each)).join(' + ') || '—'}</strong>
+          <strong>{sums[account].length > 0 ? sums[account].map((each) => $cash(each)).join(' + ') : '—'}</strong>
         </p>
       {/each}
       {#if !sums.ended}<p class="note">{$t('draft')}</p>{/if}
