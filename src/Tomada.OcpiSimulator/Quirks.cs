@@ -123,4 +123,10 @@ public enum Quirks : long
 
     /// <summary>Requests authorization only for cards that it was sent before.</summary>
     AsksOnlyKnownCards = 1L << 38,
+
+    /// <summary>Takes 2, 5 and 8 seconds in turn to respond to an authorization request.</summary>
+    SlowAuthorization = 1L << 39,
+
+    /// <summary>Responds to every other authorization request with a hub's routing error.</summary>
+    RoutingErrors = 1L << 40,
 }

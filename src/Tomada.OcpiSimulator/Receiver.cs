@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Tomada.OcpiSimulator;
 
 /// <summary>Validates and stores the objects that the partner pushes.</summary>
-internal sealed class Receiver(BackendContext context, Partner partner)
+internal sealed class Receiver(BackendContext context, Partner partner, ObjectStore locations)
 {
     private readonly Lock _cdrGate = new();
     private string? _rejectedLocation;
@@ -109,6 +109,13 @@ internal sealed class Receiver(BackendContext context, Partner partner)
         if (cdr.Time(end) < cdr.Time("start_date_time"))
         {
             return $"the CDR {id} ends before it starts";
+        }
+
+        // An eMSP keeps such a CDR, and disputes it.
+        JsonObject? location = locations.Find(cdr["cdr_location"].Text("id") ?? "", cdr.Party());
+        if (CdrRepricing.FindMismatch(cdr, location.Text("time_zone")) is { } mismatch)
+        {
+            context.AddViolation(mismatch);
         }
 
         lock (_cdrGate)

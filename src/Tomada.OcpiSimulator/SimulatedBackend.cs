@@ -23,13 +23,13 @@ public sealed class SimulatedBackend : IAsyncDisposable
         _context = new BackendContext(options);
         _partner = new Partner(_context);
         _handshake = new Handshake(_context, _partner);
-        _receiver = new Receiver(_context, _partner);
         ObjectStore locations = new(_context, "Location");
         Wire wire = new(_context, locations);
         _sender = new Sender(_context, wire);
         _listener = new Listener(_context, _partner, _handshake, RouteAsync);
         Cpo = new SimulatedCpo(_context, _partner, wire, locations);
         Emsp = new SimulatedEmsp(_context, _partner, wire);
+        _receiver = new Receiver(_context, _partner, Emsp.Locations);
         HubClients = new ObjectStore(_context, "ClientInfo");
     }
 

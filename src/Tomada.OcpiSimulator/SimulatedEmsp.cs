@@ -8,12 +8,17 @@ namespace Tomada.OcpiSimulator;
 /// <summary>The backend's eMSP role: its cards, its app, and what it received.</summary>
 public sealed class SimulatedEmsp
 {
+    private static readonly int[] s_slowSeconds = [2, 5, 8];
+    private static readonly int?[] s_routingErrors = [4001, null, 4002, null, 4003, null];
+
     private readonly ConcurrentDictionary<string, SimulatedCommand> _commands = new();
     private readonly ConcurrentQueue<string> _references = new();
     private readonly BackendContext _context;
     private readonly Partner _partner;
     private readonly Wire _wire;
     private readonly SampleData _samples;
+    private int _slowRequests;
+    private int _routedRequests;
 
     internal SimulatedEmsp(BackendContext context, Partner partner, Wire wire)
     {
@@ -203,6 +208,19 @@ public sealed class SimulatedEmsp
             return fault;
         }
 
+        if (_context.Has(Quirks.SlowAuthorization))
+        {
+            await Task.Delay(
+                TimeSpan.FromSeconds(Next(s_slowSeconds, ref _slowRequests)),
+                _context.Options.Time);
+        }
+
+        if (_context.Has(Quirks.RoutingErrors)
+            && Next(s_routingErrors, ref _routedRequests) is { } error)
+        {
+            return new OcpiReply(error == 4001 ? 404 : 200, error, null, "No route to the eMSP.");
+        }
+
         JsonObject? token = Tokens.Find(uid) is { } own ? _wire.Encode("Token", own) : null;
         if (token is null || token.Text("type") != request.Query.GetValueOrDefault("type", "RFID"))
         {
@@ -237,6 +255,9 @@ public sealed class SimulatedEmsp
         command.AddResult(request.Body.Text("result")!);
         return OcpiReply.Ok();
     }
+
+    private static T Next<T>(T[] cycle, ref int count) =>
+        cycle[(Interlocked.Increment(ref count) - 1) % cycle.Length];
 
     private void StoreBooking(JsonNode? booking)
     {

@@ -33,6 +33,7 @@ public sealed class SimulatorQuirkTests
     [InlineData(Quirks.EnergyInWh, "\"volume\":10000")]
     [InlineData(Quirks.ZeroTotal, "total 0")]
     [InlineData(Quirks.ParkingPricedAsCharging, "total 22")]
+    [InlineData(Quirks.ParkingPricedAsCharging, "but its tariff gives 21 for its periods")]
     [InlineData(Quirks.ZeroTotal | Quirks.NoCdrWhenFree, "cdrs 0")]
     [InlineData(Quirks.OcmfAsText, "\"signed_data\":\"OCMF|a|b\"")]
     [InlineData(Quirks.OcmfSplit, "\"plain_data\":\"a\",\"signed_data\":\"b\"")]
@@ -88,6 +89,25 @@ public sealed class SimulatorQuirkTests
         await using BackendPair pair =
             await BackendPair.StartAsync("2.1.1", Quirks.RequiresAuthorizationId, emsp);
         Assert.Equal(allowed, (await pair.Cpo.Cpo.TapAsync(pair.Card)).Allowed);
+    }
+
+    [Fact]
+    public async Task Authorizations_can_be_slow_and_fail_to_be_routed()
+    {
+        await using BackendPair pair =
+            await BackendPair.StartAsync(emsp: Quirks.SlowAuthorization | Quirks.RoutingErrors);
+        foreach ((int seconds, int status) in ((int, int)[])[(2, 4001), (5, 1000), (8, 4002)])
+        {
+            DateTimeOffset due = pair.Time.GetUtcNow().AddSeconds(seconds);
+            Task<OcpiReply> reply =
+                pair.Cpo.SendAsync(HttpMethod.Post, "tokens", $"{pair.Card}/authorize");
+            await Eventually.UntilAsync(() =>
+            {
+                pair.Time.Advance(TimeSpan.FromSeconds(reply.IsCompleted ? 0 : 1));
+                return reply.IsCompleted;
+            });
+            Assert.Equal((status, true), ((await reply).StatusCode, pair.Time.GetUtcNow() >= due));
+        }
     }
 
     /// <summary>Runs one story, and describes everything that the eMSP saw.</summary>
