@@ -150,7 +150,9 @@ public sealed class OcpiPager(long start = 0)
         try
         {
             JsonNode? copy = original?.DeepClone();
-            key = copy is JsonObject item && (item["id"] ?? item["uid"]) is { } id
+
+            // A hub's ClientInfo has no ID besides its party and role.
+            key = copy is JsonObject item && (item["id"] ?? item["uid"] ?? item["role"]) is { } id
                 ? $"{item["country_code"]} {item["party_id"]} {item["type"]} {id}"
                 : copy?.ToJsonString() ?? "";
         }

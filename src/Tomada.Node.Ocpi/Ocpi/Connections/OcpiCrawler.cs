@@ -14,10 +14,16 @@ internal sealed class OcpiCrawler(
     private int _limit =
         kind == ObjectKind.Location ? OcpiLimits.PulledLocationsMax : OcpiLimits.PageSizeMax;
 
+    /// <summary>Why a pull fails that has reached its limit of pages or time.</summary>
+    public static string Endless { get; } = FormattableString.Invariant(
+        $"The list did not end within {OcpiLimits.PullPagesMax} pages or ")
+        + FormattableString.Invariant($"{OcpiLimits.PullTimeMax.TotalHours} hours.");
+
     public static async Task<string?> CrawlAsync(
         OcpiPartner partner, string module, ObjectKind kind, DateTimeOffset? from,
         Func<IReadOnlyList<JsonObject>, Task> takePage, CancellationToken ct, params string[] path)
     {
+        (long started, int pages) = (partner.Clock.GetTimestamp(), 0);
         if (!partner.Offers(module, OcpiSide.Sender))
         {
             return $"The backend does not offer the Sender interface of {module}.";
@@ -43,6 +49,8 @@ internal sealed class OcpiCrawler(
                     covered.UnionWith(own.Select(each => new OcpiFields(each).Party()));
                     return own.Count > 0 ? takePage(own) : Task.CompletedTask;
                 },
+                () => ++pages <= OcpiLimits.PullPagesMax
+                    && partner.Clock.GetElapsedTime(started) < OcpiLimits.PullTimeMax,
                 ct);
             if (why is not null)
             {
@@ -57,7 +65,7 @@ internal sealed class OcpiCrawler(
     private static bool IsOwn(
         JsonObject item, OcpiConnection connection, OcpiRole? role, OcpiParty asked)
     {
-        asked = connection.HubParty is null ? asked : RequestParties.OfContract(item) ?? asked;
+        asked = connection.HubParty is null ? asked : RequestParties.OfToken(item) ?? asked;
         item["country_code"] ??= asked.CountryCode;
         item["party_id"] ??= asked.PartyId;
         return OcpiParty.From(item["country_code"]!.ToString(), item["party_id"]!.ToString())
@@ -65,10 +73,15 @@ internal sealed class OcpiCrawler(
     }
 
     private async Task<string?> ReadAsync(
-        Func<List<JsonObject>, Task> takePage, CancellationToken ct)
+        Func<List<JsonObject>, Task> takePage, Func<bool> mayRequest, CancellationToken ct)
     {
         while (!_pager.IsDone)
         {
+            if (!mayRequest())
+            {
+                return Endless;
+            }
+
             OcpiResponse response = await FetchAsync(ct);
             if (response.IsSuccess)
             {

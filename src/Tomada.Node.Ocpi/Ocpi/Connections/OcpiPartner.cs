@@ -73,6 +73,8 @@ internal sealed class OcpiPartner
     /// <summary>The counts of at most a minute ago.</summary>
     public OcpiBacklog Backlog { get; set; } = new(0, 0, 0);
 
+    public TimeProvider Clock => _partners.Clock;
+
     public OcpiTrace Trace { get; }
 
     public OcpiClient Client { get; }

@@ -35,7 +35,8 @@ internal sealed record OcpiPull(
 
 /// <summary>
 /// Pulls changes after each start and outage and then regularly, and pulls everything daily. The
-/// modules of one role are pulled one at a time, in the order in which they were added.
+/// modules of one role are pulled in the order in which they were added, but one delays the next
+/// only for <see cref="OcpiLimits.PullTurn"/>.
 /// </summary>
 internal sealed class OcpiPulls(
     Database database, OcpiProblems problems, OcpiWork work, TimeProvider clock, ILogger logger)
@@ -65,7 +66,8 @@ internal sealed class OcpiPulls(
         OcpiPartner partner, string? module, bool isFull, CancellationToken ct)
     {
         string? why = null;
-        foreach (OcpiPull pull in Offered(partner).Where(x => module is null || x.Module == module))
+        foreach (OcpiPull pull in _pulls.Where(
+            each => (module ?? each.Module) == each.Module && IsOffered(partner, each)))
         {
             string? failure = await PullOneAsync(partner, pull, isFull, ct);
             why ??= failure;
@@ -77,32 +79,40 @@ internal sealed class OcpiPulls(
     /// <summary>Keeps pulling the modules of one of a backend's roles.</summary>
     public async Task RunAsync(OcpiPartner partner, OcpiRole role, CancellationToken ct)
     {
-        Wakeup wakeup = new();
-        partner.Recovered += wakeup.Set;
+        List<OcpiPull> pulls = _pulls.FindAll(
+            each => (ModuleIds.RoleOf(each.Module, OcpiSide.Sender) ?? OcpiRole.Emsp) == role);
+        List<Wakeup> wakeups = pulls.ConvertAll(_ => new Wakeup());
+        partner.Recovered += WakeAll;
         try
         {
-            await work.RunAsync($"{role} pulls from {partner.Name}", StepAsync, wakeup, ct);
+            await Task.WhenAll(pulls.Select((pull, at) => work.RunAsync(
+                $"pull of {pull.Module} from {partner.Name}", stop => StepAsync(at, stop),
+                wakeups[at], ct)));
         }
         finally
         {
-            partner.Recovered -= wakeup.Set;
+            partner.Recovered -= WakeAll;
         }
 
-        async Task<Due> StepAsync(CancellationToken stop)
-        {
-            TimeSpan wait = OcpiLimits.PollEvery;
-            foreach (OcpiPull pull in Offered(partner).Where(each => partner.IsResponding
-                && (ModuleIds.RoleOf(each.Module, OcpiSide.Sender) ?? OcpiRole.Emsp) == role))
-            {
-                if (UntilDue(partner, pull) <= TimeSpan.Zero)
-                {
-                    await PullOneAsync(partner, pull, isFull: false, stop);
-                }
+        void WakeAll() => wakeups.ForEach(each => each.Set());
 
-                wait = TimeSpan.FromTicks(Math.Min(wait.Ticks, UntilDue(partner, pull).Ticks));
+        async Task<Due> StepAsync(int at, CancellationToken stop)
+        {
+            if (!partner.IsResponding || !IsOffered(partner, pulls[at]))
+            {
+                return Due.In(OcpiLimits.PollEvery);
             }
 
-            return Due.In(wait);
+            TimeSpan wait = pulls.Take(at).Select(earlier => RestOfTurn(partner, earlier))
+                .Append(UntilDue(partner, pulls[at])).Max();
+            if (wait > TimeSpan.Zero)
+            {
+                return Due.In(wait < OcpiLimits.PollEvery ? wait : OcpiLimits.PollEvery);
+            }
+
+            await PullOneAsync(partner, pulls[at], isFull: false, stop);
+            WakeAll();
+            return Due.WhenWoken;
         }
     }
 
@@ -110,9 +120,28 @@ internal sealed class OcpiPulls(
     public void Forget(OcpiPartner partner) =>
         _pulls.ForEach(pull => _schedules.TryRemove((partner, pull.Module), out _));
 
-    private IEnumerable<OcpiPull> Offered(OcpiPartner partner) =>
-        _pulls.Where(each => partner.Offers(each.Module, OcpiSide.Sender)
-            && each.IsWanted?.Invoke(partner.Connection) != false);
+    private static bool IsOffered(OcpiPartner partner, OcpiPull pull) =>
+        partner.Offers(pull.Module, OcpiSide.Sender)
+        && pull.IsWanted?.Invoke(partner.Connection) != false;
+
+    /// <summary>Returns how much longer a pull that runs or is due may delay later modules.
+    /// </summary>
+    private TimeSpan RestOfTurn(OcpiPartner partner, OcpiPull pull)
+    {
+        if (!IsOffered(partner, pull))
+        {
+            return TimeSpan.Zero;
+        }
+
+        bool isDue = UntilDue(partner, pull) <= TimeSpan.Zero;
+        long startedAt = ScheduleOf(partner, pull).RunningSince;
+        if (startedAt != Schedule.NotRunning)
+        {
+            return OcpiLimits.PullTurn - clock.GetElapsedTime(startedAt);
+        }
+
+        return isDue ? OcpiLimits.PullTurn : TimeSpan.Zero;
+    }
 
     private Schedule ScheduleOf(OcpiPartner partner, OcpiPull pull) =>
         _schedules.GetOrAdd((partner, pull.Module), _ => new Schedule());
@@ -122,6 +151,7 @@ internal sealed class OcpiPulls(
         Schedule last = ScheduleOf(partner, pull);
         TimeSpan rest = last switch
         {
+            { IsEndless: true } => OcpiLimits.PullEvery,
             { Failures: > 0 } => OcpiWork.Retry.After(last.Failures),
             _ when partner.HasPushed(pull.Module, OcpiLimits.PullEvery) => OcpiLimits.PullEvery,
             _ => TimeSpan.FromTicks(Math.Clamp(
@@ -141,12 +171,14 @@ internal sealed class OcpiPulls(
         try
         {
             long started = clock.GetTimestamp();
+            schedule.RunningSince = started;
             schedule.Recoveries = partner.Recoveries;
             string? why = await CrawlAsync(partner, pull, isFull, ct);
             schedule.Failures = why is null ? 0 : schedule.Failures + 1;
+            schedule.IsEndless = why == OcpiCrawler.Endless;
             schedule.EndedAt = clock.GetTimestamp();
             schedule.Duration = clock.GetElapsedTime(started);
-            if (schedule.Failures >= OcpiLimits.RejectionsUntilListed)
+            if (schedule.IsEndless || schedule.Failures >= OcpiLimits.RejectionsUntilListed)
             {
                 await problems.RaiseAsync(new OcpiProblem(
                     partner.Name, FailedProblem, pull.Module,
@@ -157,6 +189,7 @@ internal sealed class OcpiPulls(
         }
         finally
         {
+            schedule.RunningSince = Schedule.NotRunning;
             schedule.Turn.Release();
         }
     }
@@ -208,7 +241,13 @@ internal sealed class OcpiPulls(
 
     private sealed class Schedule
     {
+        public const long NotRunning = long.MinValue;
+
         public SemaphoreSlim Turn { get; } = new(1);
+
+        public long RunningSince { get; set; } = NotRunning;
+
+        public bool IsEndless { get; set; }
 
         public long Recoveries { get; set; } = -1;
 

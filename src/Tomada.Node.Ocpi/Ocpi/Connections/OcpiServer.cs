@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using System.Net;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http.Features;
 using Tomada.Common;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Peers.Transport;
 
 namespace Tomada.Node.Ocpi.Connections;
 
@@ -16,6 +18,9 @@ internal sealed class OcpiServer(
 {
     private readonly ConcurrentDictionary<Task, bool> _background = [];
     private readonly TokenBucket _warnings = new(1.0 / 60, 3, partners.Clock);
+    private readonly TokenBuckets<IPAddress> _wrongTokens =
+        new(OcpiLimits.WrongTokensPerSecond, OcpiLimits.WrongTokensBurst, partners.Clock);
+
     private int _responding;
 
     /// <summary>Whether no response is being sent, and no work that followed one runs.</summary>
@@ -40,8 +45,8 @@ internal sealed class OcpiServer(
             }
 
             WarnAboutToken(http);
-            await WriteAsync(http, OcpiDispatcher.Unauthorized(
-                "The token is missing or unknown. Send 'Authorization: Token' with the token."));
+            await WriteAsync(http, LimitWrongTokens(http, OcpiDispatcher.Unauthorized(
+                "The token is missing or unknown. Send 'Authorization: Token' with the token.")));
             return;
         }
 
@@ -52,6 +57,8 @@ internal sealed class OcpiServer(
             partners.Logger.ConnectionFailed(
                 caller.Partner.Name, $"The backend sent the wrong token. {reply.Message}");
         }
+
+        reply = LimitWrongTokens(http, reply);
 
         // The backend can have the response before the work that follows it has begun.
         Interlocked.Increment(ref _responding);
@@ -267,6 +274,15 @@ internal sealed class OcpiServer(
         _background[task] = true;
         task.GetAwaiter().OnCompleted(() => _background.TryRemove(task, out _));
     }
+
+    /// <summary>A right token always passes, because many backends can share one address.</summary>
+    private OcpiReply LimitWrongTokens(HttpContext http, OcpiReply reply) =>
+        reply.HttpStatus != 401
+        || _wrongTokens.TryTake(Admissions.SiteOf(http.Connection.RemoteIpAddress))
+            ? reply
+            : new OcpiReply(
+                429, OcpiStatus.ClientError, null,
+                "Too many requests from this address had a wrong token. Correct the token.");
 
     private void WarnAboutToken(HttpContext http)
     {

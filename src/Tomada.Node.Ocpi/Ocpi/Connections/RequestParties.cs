@@ -36,13 +36,11 @@ internal static class RequestParties
         return sender == connection.HubParty ? null : sender;
     }
 
-    /// <summary>A token of OCPI 2.1.1 has no party, but an eMI3 contract ID starts with it.
-    /// </summary>
-    public static OcpiParty? OfContract(JsonObject token) =>
-        string.Concat((OcpiJson.TextOf(token, "contract_id") ?? "").Where(char.IsLetterOrDigit))
-            is { Length: >= 11 and <= 15 } contract
-            ? OcpiParty.From(contract[..5])
-            : null;
+    /// <summary>A token of OCPI 2.1.1 has no party. Gireve names it in the issuer, as FR*ABC.
+    /// Otherwise an eMI3 contract ID starts with it.</summary>
+    public static OcpiParty? OfToken(JsonObject token) =>
+        (OcpiJson.TextOf(token, "issuer") is [_, _, '*', ..] issuer ? OcpiParty.From(issuer) : null)
+        ?? OfContract(token);
 
     /// <summary>
     /// Returns the party that a request acts for. The path and the body decide, because many
@@ -75,4 +73,10 @@ internal static class RequestParties
             || connection.AllowedParties.Contains(header.Value);
         return inPath ?? inBody ?? (isOwn || !isSwapped ? header!.Value : own[0]);
     }
+
+    private static OcpiParty? OfContract(JsonObject token) =>
+        string.Concat((OcpiJson.TextOf(token, "contract_id") ?? "").Where(char.IsLetterOrDigit))
+            is { Length: >= 11 and <= 15 } contract
+            ? OcpiParty.From(contract[..5])
+            : null;
 }

@@ -49,7 +49,7 @@ internal sealed class BackendTokens : IDisposable
     {
         OcpiConnection connection = partner.Connection;
         OcpiParty party = token.OptionalParty()
-            ?? (connection.HubParty is null ? null : RequestParties.OfContract(token.Json))
+            ?? (connection.HubParty is null ? null : RequestParties.OfToken(token.Json))
             ?? connection.PartiesAs(OcpiRole.Emsp).FirstOrDefault();
         return connection.ActsFor(party, OcpiRole.Emsp)
             ? new BackendUse(

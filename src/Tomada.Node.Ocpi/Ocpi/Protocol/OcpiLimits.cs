@@ -41,6 +41,15 @@ internal static class OcpiLimits
     /// <summary>Requests of one backend that are in progress. More get HTTP 429.</summary>
     public const int OpenRequestsMax = 256;
 
+    /// <summary>Requests a second from one address with a wrong token. More get HTTP 429.</summary>
+    public const int WrongTokensPerSecond = 1;
+
+    /// <summary>Such requests in a burst.</summary>
+    public const int WrongTokensBurst = 100;
+
+    /// <summary>Requests in one pull. A longer pull fails.</summary>
+    public const int PullPagesMax = 50_000;
+
     /// <summary>Open TCP connections to the OCPI listener.</summary>
     public const int SocketsMax = 2_048;
 
@@ -73,6 +82,12 @@ internal static class OcpiLimits
 
     /// <summary>How long the node waits for one page of a pull.</summary>
     public static readonly TimeSpan PageTimeout = TimeSpan.FromSeconds(120);
+
+    /// <summary>How long one pull may take. A longer one fails.</summary>
+    public static readonly TimeSpan PullTimeMax = TimeSpan.FromHours(4);
+
+    /// <summary>How long a pull delays those of later modules. Then they run beside it.</summary>
+    public static readonly TimeSpan PullTurn = TimeSpan.FromSeconds(20);
 
     /// <summary>How often a hub connection checks whether the members have changed.</summary>
     public static readonly TimeSpan HubMembersEvery = TimeSpan.FromSeconds(5);

@@ -92,6 +92,7 @@ internal static class OcpiStatus
     public const int ClientApiUnusable = 3001;
     public const int UnsupportedVersion = 3002;
     public const int NoMatchingEndpoints = 3003;
+    public const int HubError = 4000;
     public const int UnknownReceiver = 4001;
     public const int ForwardTimeout = 4002;
     public const int ReceiverNotConnected = 4003;

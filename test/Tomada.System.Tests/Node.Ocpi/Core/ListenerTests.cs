@@ -40,6 +40,22 @@ public sealed class ListenerTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Wrong_tokens_are_limited_without_locking_out_the_right_one()
+    {
+        for (int at = 0; at < OcpiLimits.WrongTokensBurst; at++)
+        {
+            Assert.Equal(401, (await SendAsync("GET sender/tokens", token: $"guess{at}")).Http);
+        }
+
+        foreach (string token in (string[])["", "wrong", "token-out"])
+        {
+            Assert.Equal(429, (await SendAsync("GET sender/tokens", token: token)).Http);
+        }
+
+        Assert.Equal(200, (await SendAsync("GET sender/tokens")).Http);
+    }
+
+    [Fact]
     public async Task A_token_that_is_revoked_while_its_body_arrives_cannot_register_again()
     {
         using HttpRequestMessage request =

@@ -120,6 +120,25 @@ public sealed class OcpiPagerTests
         Assert.Equal(list, Pull(list, 3, true, true, offset => offset, _ => { }).Delivered);
     }
 
+    [Fact]
+    public void A_hubs_client_is_known_by_its_party_and_role_whatever_its_time()
+    {
+        OcpiPager pager = new();
+        int delivered = 0;
+        for (int request = 0; request < 10 && !pager.IsDone; request++)
+        {
+            JsonNode?[] page =
+            [
+                .. from role in (string[])["CPO", "EMSP"]
+                   select JsonNode.Parse(
+                       $$"""{"party_id":"ONE","role":"{{role}}","last_updated":{{request}}}"""),
+            ];
+            delivered += pager.Accept(page, null, null, mayHaveMore: true).Count;
+        }
+
+        Assert.Equal((true, null, 2), (pager.IsDone, pager.Failure, delivered));
+    }
+
     private static (OcpiPager Pager, List<int> Delivered) Pull(
         List<int> list, int size, bool hasTotal, bool hasLinks, Func<int, int> interpret,
         Action<int> change)

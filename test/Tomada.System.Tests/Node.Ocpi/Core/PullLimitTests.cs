@@ -1,0 +1,79 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Time.Testing;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
+
+namespace Tomada.Node.Ocpi.Tests.Core;
+
+/// <summary>Pulls of lists that do not end.</summary>
+public sealed class PullLimitTests : IDisposable
+{
+    private static readonly OcpiConnection s_connection = BridgeRig.Registered with
+    {
+        Endpoints = BridgeRig.Registered.Endpoints.Add(
+            new(ModuleIds.Cdrs, OcpiSide.Sender, $"{ScriptedBackend.Origin}/cdrs")),
+    };
+
+    private readonly FakeTimeProvider _clock = new(new(2027, 3, 1, 12, 0, 0, TimeSpan.Zero));
+    private readonly ScriptedBackend _backend = new();
+
+    public void Dispose() => _backend.Dispose();
+
+    [Fact]
+    public async Task A_later_module_waits_for_an_earlier_one_only_for_a_turn()
+    {
+        DateTimeOffset start = _clock.GetUtcNow();
+        ConcurrentQueue<DateTimeOffset> pulls = [];
+        await using BridgeRig rig = new(_clock, _backend)
+        {
+            Prepare = context =>
+            {
+                context.Pulls.Add(PullOf(ModuleIds.Locations) with
+                {
+                    BeginAsync = (_, ct) => new TaskCompletionSource().Task.WaitAsync(ct),
+                });
+                context.Pulls.Add(PullOf(ModuleIds.Cdrs) with
+                {
+                    BeginAsync = (run, ct) => Task.Run(() => pulls.Enqueue(run.StartedAt), ct),
+                });
+            },
+        };
+        await rig.StartAsync(s_connection);
+        await Eventually.UntilAsync(() =>
+        {
+            _clock.Advance(TimeSpan.FromSeconds(2));
+            return pulls.Count >= 2;
+        });
+        Assert.True(pulls.First() >= start + OcpiLimits.PullTurn);
+    }
+
+    [Theory]
+    [InlineData(100)]
+    [InlineData(0)]
+    public async Task A_list_that_does_not_end_fails_and_is_listed_at_once(int secondsPerPage)
+    {
+        Assert.SkipWhen(secondsPerPage == 0 && !CheckLevel.IsLong, "It takes many requests.");
+        int pagesMax = secondsPerPage == 0
+            ? OcpiLimits.PullPagesMax
+            : (int)OcpiLimits.PullTimeMax.TotalSeconds / secondsPerPage;
+        int pages = 0;
+        _backend.Respond = _ =>
+        {
+            _clock.Advance(TimeSpan.FromSeconds(secondsPerPage));
+            return Task.FromResult(ScriptedBackend.Reply(
+                ++pages > 2 * pagesMax ? [] : new JsonArray(new JsonObject { ["id"] = pages })));
+        };
+        await using BridgeRig rig = new(_clock, _backend)
+        {
+            Prepare = context => context.Pulls.Add(PullOf(ModuleIds.Locations)),
+        };
+        await rig.StartAsync(s_connection);
+        await Eventually.UntilAsync(
+            () => rig.Context.Problems.List(kind: OcpiPulls.FailedProblem).Count > 0
+                || pages > pagesMax);
+        Assert.Equal(pagesMax, pages);
+    }
+
+    private static OcpiPull PullOf(string module) =>
+        new(module, ObjectKind.Location, (_, _, _) => Task.CompletedTask);
+}
