@@ -39,6 +39,17 @@ public static class OcpiPricing
     public static SessionPrice Price(OcpiTariff tariff, PricedSession session) =>
         Price(tariff, session, session.ReservationExpired);
 
+    /// <summary>Cuts a session's periods wherever its prices may change. No rule uses this.
+    /// </summary>
+    public static IEnumerable<PricedPiece> Split(OcpiTariff tariff, PricedSession session) =>
+        from cut in new SessionPieces(tariff, session).All()
+        let time = cut.Piece.Activity == Activity.Parking
+            ? PriceDimension.ParkingTime
+            : PriceDimension.Time
+        select new PricedPiece(
+            cut.Piece, cut.At.PowerW, cut.Piece.Activity != Activity.Unbilled && s_groups.Any(
+                x => IsOf(session, cut.Piece, x) && FirstOf(tariff, x, cut.At, time) is not null));
+
     /// <summary>
     /// Prices an expired reservation as edition 2 does, which differs from OCPI: it bills the TIME
     /// of both reservation elements, rounds each by itself, and applies the minimum price.

@@ -37,6 +37,12 @@ public sealed record ChargingPeriod(
 public sealed record PricedSession(
     ImmutableArray<ChargingPeriod> Periods, bool ReservationExpired, string TimeZone);
 
+/// <summary>A part of a period during which the same prices apply.</summary>
+/// <param name="Period">The part.</param>
+/// <param name="PowerW">The mean power that the tariff's restrictions are compared with.</param>
+/// <param name="IsTimePriced">Whether the tariff has a price for its time.</param>
+public sealed record PricedPiece(ChargingPeriod Period, long PowerW, bool IsTimePriced);
+
 /// <summary>One priced line of a session.</summary>
 /// <param name="Type">The dimension that is priced.</param>
 /// <param name="Reservation">Present if the line prices a reservation.</param>

@@ -19,6 +19,10 @@ internal sealed record OwedCharge(
 {
     public TariffContent? Tariff { get; init; }
 
+    /// <summary>Whether the list tariff is a simple one, even if a plan has changed its prices.
+    /// </summary>
+    public bool HasSimpleTariff { get => field || Tariff?.Simple is not null; init; }
+
     public int? Connector { get; init; }
 
     public bool IsNoShow { get; init; }
@@ -98,6 +102,7 @@ internal sealed record OwedCharge(
             Cdr = cdr,
             Periods = PeriodsOf(periods.Periods, cdr),
             Tariff = new GuestTariff(plan?.RuleAt(cdr.Evse, tariff.Currency), tariff).Show(),
+            HasSimpleTariff = tariff.Simple is not null,
             GuestNet = price.Owed.Net,
         };
     }

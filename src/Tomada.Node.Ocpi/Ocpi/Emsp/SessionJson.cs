@@ -26,6 +26,10 @@ internal sealed class SessionJson(
     public const string CreditSuffix = "-C";
 
     private const int PlainDataCharsMax = 5_000;
+    private const long Million = 1_000_000;
+
+    /// <summary>A plan reprices amounts that are already rounded to minor units.</summary>
+    private const int RoundingMax = 1;
 
     private BackendUse Use => session.Backend!;
 
@@ -70,7 +74,7 @@ internal sealed class SessionJson(
     {
         JsonObject json = Common(IdOf(session), charge, charge.Admitted ?? charge.Cdr.Total);
         JsonObject location = LocationOf(charge);
-        json["charging_periods"] = Periods(charge, null);
+        json["charging_periods"] = PeriodsOf(charge, null).Write(null);
         json["status"] = status;
         json["kwh"] = charge.Cdr.EnergyWh / 1_000m;
         json["location_id"] = (string?)location["id"];
@@ -101,17 +105,14 @@ internal sealed class SessionJson(
         JsonObject json = Common(id, charge, owed);
         json["session_id"] = charge.IsNoShow ? null : IdOf(session);
         json["cdr_location"] = LocationOf(charge);
-        json["tariffs"] = charge.Tariff is { } tariff
-            ? new JsonArray(
-                OutgoingTariff.Write(connection, session.Owner, tariff, TariffIdOf(charge), now))
-            : null;
-        json["charging_periods"] =
-            Periods(charge, charge.Tariff is null ? null : TariffIdOf(charge));
+        AddPrices(json, charge, owed);
         json["total_energy"] = charge.Cdr.EnergyWh / 1_000m;
-        json["total_time"] = Hours(charge.Cdr.Period.Length);
+
+        // Gireve wants the time in which the station did not deliver left out.
+        json["total_time"] = Hours(charge.Cdr.Period.Length
+            - (connection.IsGireve ? LengthOf(charge, Activity.Unbilled) : TimeSpan.Zero));
         json["total_parking_time"] = charge.Periods.Any(each => each.Activity == Activity.Parking)
-            ? Hours(charge.Periods.Where(each => each.Activity == Activity.Parking)
-                .Aggregate(TimeSpan.Zero, (sum, each) => sum + each.Window.Length))
+            ? Hours(LengthOf(charge, Activity.Parking))
             : null;
         json["total_reservation_cost"] = charge.IsNoShow ? Price(charge, owed) : null;
         json["signed_data"] = signed is null ? null : SignedData(signed);
@@ -129,6 +130,35 @@ internal sealed class SessionJson(
         ["excl_vat"] = Amount(charge.BeforeTax(owed)),
         ["incl_vat"] = Amount(owed),
     };
+
+    private static TimeSpan LengthOf(OwedCharge charge, Activity activity) => new(
+        charge.Periods.Where(each => each.Activity == activity).Sum(x => x.Window.Length.Ticks));
+
+    /// <summary>Returns a tariff's prices before taxes, for a charge under reverse charge.
+    /// </summary>
+    private static OcpiTariff Untaxed(OcpiTariff tariff)
+    {
+        return tariff with
+        {
+            TaxIncluded = TaxIncluded.NotApplicable,
+            Elements =
+            [
+                .. from each in tariff.Elements
+                   select each with { Components = [.. each.Components.Select(Net)] },
+            ],
+            MinPrice = tariff.MinPrice is { } min ? min with { AfterTaxesMicros = null } : null,
+            MaxPrice = tariff.MaxPrice is { } max ? max with { AfterTaxesMicros = null } : null,
+        };
+
+        OcpiPrice Net(OcpiPrice price) => price with
+        {
+            PriceMicros = tariff.TaxIncluded == TaxIncluded.Yes
+                ? (long)TariffEngine.HalfEven(
+                    (Int128)price.PriceMicros * Million, Million + (price.VatMicros ?? 0))
+                : price.PriceMicros,
+            VatMicros = null,
+        };
+    }
 
     private static JsonObject Dimension(string type, decimal volume) =>
         new() { ["type"] = type, ["volume"] = volume };
@@ -186,37 +216,49 @@ internal sealed class SessionJson(
         ["total_cost"] = Price(charge, owed),
     };
 
-    /// <summary>Periods that start in the same second become one, because backends identify a
-    /// period by its start.</summary>
-    private JsonArray Periods(OwedCharge charge, string? tariffId)
+    /// <summary>Adds the periods, and a tariff by which they cost the amount that is owed.
+    /// </summary>
+    private void AddPrices(JsonObject cdr, OwedCharge charge, Money owed)
     {
-        IReadOnlyList<ChargingPeriod> periods = charge.Periods.Count > 0
-            ? charge.Periods
-            : [new(charge.Cdr.Period, Activity.Charging, charge.Cdr.EnergyWh)];
-        return new JsonArray(
-        [
-            .. periods.GroupBy(each => Time(each.Window.From)).Select(same => new JsonObject
-            {
-                ["start_date_time"] = same.Key,
-                ["dimensions"] = new JsonArray(
-                    [.. same.GroupBy(each => each.Activity).SelectMany(Dimensions)]),
-                ["tariff_id"] = tariffId,
-            }),
-        ]);
+        OcpiTariff? tariff = charge.Tariff is { } content ? OutgoingTariff.Read(content) : null;
+        tariff = tariff is null || charge.Cdr.ReverseChargedTax is null ? tariff : Untaxed(tariff);
+        OutgoingPeriods periods = PeriodsOf(charge, tariff);
+        Money net = charge.BeforeTax(owed);
+        string id = TariffIdOf(charge);
+        if (periods.FindPrice(connection.Version) is not { } price
+            || Math.Abs(price.BeforeTaxes.Amount - net.Amount) > RoundingMax
+            || Math.Abs(price.AfterTaxes.Amount - owed.Amount) > RoundingMax)
+        {
+            tariff = WithTotal(tariff, net, owed);
+            periods = PeriodsOf(charge, tariff);
+            id = OutgoingIds.Of(session.Owner, $"tariff/{id}/{net.Amount}/{owed.Amount}");
+        }
+
+        cdr["start_date_time"] = periods.Time(state.Clock.ToWall(charge.Cdr.Period.From));
+        cdr["end_date_time"] = periods.Time(state.Clock.ToWall(charge.Cdr.Period.Until));
+        cdr["tariffs"] = new JsonArray(
+            OutgoingTariff.Write(connection, session.Owner, new(null, tariff), id, now));
+        cdr["charging_periods"] = periods.Write(id);
     }
 
-    private JsonObject[] Dimensions(IGrouping<Activity, ChargingPeriod> periods)
+    /// <summary>Returns a tariff with this total as its minimum and maximum price. OCPI 2.1.1 has
+    /// neither, so it gets a flat fee.</summary>
+    private OcpiTariff WithTotal(OcpiTariff? tariff, Money net, Money gross)
     {
-        decimal hours =
-            Hours(periods.Aggregate(TimeSpan.Zero, (sum, each) => sum + each.Window.Length));
-        decimal kwh = periods.Sum(each => each.EnergyWh) / 1_000m;
-        return periods.Key switch
-        {
-            Activity.Reserved => [Dimension("RESERVATION_TIME", hours)],
-            Activity.Parking => [Dimension("PARKING_TIME", hours)],
-            _ => [Dimension("ENERGY", kwh), Dimension("TIME", hours)],
-        };
+        PriceLimit total = new((long)(Amount(net) * Million), (long)(Amount(gross) * Million));
+        OcpiTariff flat = new(
+            net.Currency, TaxIncluded.NotApplicable,
+            [new([new(PriceDimension.Flat, total.BeforeTaxesMicros, null, 1)])], null, null,
+            ZoneData.First);
+        return connection.Version == OcpiVersion.V211
+            ? flat
+            : (tariff ?? flat) with { MinPrice = total, MaxPrice = total };
     }
+
+    private OutgoingPeriods PeriodsOf(OwedCharge charge, OcpiTariff? tariff) => new(
+        charge, tariff, state.Clock.ToWall,
+        session.Voucher?.Voucher.TimeZone
+            ?? EvseTerms.Find(state, charge.Cdr.Evse)?.TimeZone ?? "UTC");
 
     private void AddLive(JsonArray dimensions)
     {
@@ -260,5 +302,5 @@ internal sealed class SessionJson(
     private string Time(Timestamp at) => OcpiJson.Time(state.Clock.ToWall(at).ToDateTimeOffset());
 
     private decimal Hours(TimeSpan span) =>
-        Math.Round((decimal)span.Ticks / TimeSpan.TicksPerHour / state.Clock.Factor, 4);
+        OutgoingPeriods.Hours(span.Ticks / TimeSpan.TicksPerMillisecond / state.Clock.Factor);
 }

@@ -45,7 +45,7 @@ internal static class OutgoingTariff
         TariffContent content, string id, string countryCode, string partyId,
         DateTimeOffset updated, bool is230 = false)
     {
-        OcpiTariff tariff = content.Ocpi ?? Convert(content.Simple!);
+        OcpiTariff tariff = Read(content);
         return new JsonObject
         {
             ["country_code"] = countryCode,
@@ -63,6 +63,10 @@ internal static class OutgoingTariff
             .With("max_price", Write(tariff.MaxPrice))
             .With("tax_included", is230 ? NameOf(tariff.TaxIncluded) : null);
     }
+
+    /// <summary>Returns the prices of a tariff as they are sent.</summary>
+    public static OcpiTariff Read(TariffContent content) =>
+        content.Ocpi ?? Convert(content.Simple!);
 
     // In a simple tariff, only the first component of each dimension counts.
     private static OcpiTariff Convert(Tariff simple) => new(

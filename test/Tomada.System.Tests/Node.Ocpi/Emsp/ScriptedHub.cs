@@ -45,6 +45,9 @@ internal sealed class ScriptedHub : IAsyncDisposable
     /// <summary>Authorization requests get no response until this task has completed.</summary>
     public Task Hang { get; set; } = Task.CompletedTask;
 
+    /// <summary>If present, the OCPI status with which every authorization request fails.</summary>
+    public int? RoutingError { get; set; }
+
     /// <summary>The status message of the node's last response.</summary>
     public string? LastMessage { get; private set; }
 
@@ -126,10 +129,14 @@ internal sealed class ScriptedHub : IAsyncDisposable
             : null;
     }
 
-    public ValueTask DisposeAsync()
+    /// <summary>Stops the hub, and checks the total of each CDR that it received.</summary>
+    public async ValueTask DisposeAsync()
     {
         _http.Dispose();
-        return _app.DisposeAsync();
+        await _app.DisposeAsync();
+        Assert.All(
+            Received("cdrs").Select(each => each.Body).OfType<JsonObject>(),
+            cdr => Assert.Null(CdrRepricing.FindMismatch(cdr, "America/Bahia")));
     }
 
     private static string? PartyOf(HttpRequest request, string direction) =>
@@ -156,9 +163,10 @@ internal sealed class ScriptedHub : IAsyncDisposable
             context.Response.Headers["X-Total-Count"] = $"{list.Count}";
         }
 
-        bool isUnknown = isTap && data is null;
-        JsonObject envelope = new() { ["status_code"] = isUnknown ? 2004 : 1000, ["data"] = data };
-        context.Response.StatusCode = isUnknown ? 404 : 200;
+        int? error = isTap ? RoutingError ?? (data is null ? 2004 : null) : null;
+        JsonObject envelope =
+            new() { ["status_code"] = error ?? 1000, ["data"] = error is null ? data : null };
+        context.Response.StatusCode = error is null ? 200 : 404;
         context.Response.ContentType = "application/json";
         await context.Response.WriteAsync(envelope.ToJsonString(), context.RequestAborted);
     }

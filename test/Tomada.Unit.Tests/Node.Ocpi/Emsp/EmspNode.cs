@@ -127,6 +127,22 @@ internal sealed class EmspNode : IAsyncDisposable
             ["last_updated"] = updated,
         };
 
+    /// <summary>Adds the connection "hub", with the enabled eMSP FR-ABC.</summary>
+    public async Task<OcpiPartner> ConnectHubAsync(OcpiVersion version = OcpiVersion.V221)
+    {
+        OcpiParty hub = OcpiParty.Parse("NL-HUB");
+        await Service.Outside.AddAsync("hub", [CompanyId.Parse("fr-abc")], isOn: true);
+        return await Context.Partners.AddAsync(new OcpiConnection("hub", OcpiParty.Of(Home), [hub])
+        {
+            State = ConnectionState.Registered,
+            Version = version,
+            GuestsOf = Home,
+            Outside = OutsideKind.Hub,
+            Roles = [new(hub, OcpiRole.Emsp)],
+            Endpoints = [new(ModuleIds.Tokens, OcpiSide.Sender, "https://hub.example/tokens")],
+        });
+    }
+
     public void Answer(JsonNode? data, int http = 200, int status = 1000) =>
         Respond = (_, _) => Task.FromResult((http, status, data?.DeepClone()));
 
@@ -167,6 +183,7 @@ internal sealed class EmspNode : IAsyncDisposable
             cursor = page.NextCursor;
         }
 
+        Assert.All(all, each => Assert.Null(OcpiSimulator.CdrRepricing.FindMismatch(each, null)));
         return all;
     }
 
