@@ -71,6 +71,12 @@ public static class ClientLimits
     public const int AcceptedCardsMax = 128;
 
     /// <summary>
+    /// Requests for one card at a station without a gateway, while its eMSP is still deciding. The
+    /// node holds each for a moment, so they outlast the eMSP's deadline.
+    /// </summary>
+    public const int AuthorizeRequestsMax = 10;
+
+    /// <summary>
     /// Bytes of signed meter values in one MQTT message. Values between the first and the last are
     /// dropped first.
     /// </summary>

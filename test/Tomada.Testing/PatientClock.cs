@@ -7,17 +7,18 @@ namespace Tomada.Testing;
 /// </summary>
 public class PatientClock : StallProofClock
 {
-    private static readonly TimeSpan s_shortMax = TimeSpan.FromSeconds(5);
-
     // Shorter than a test waits, so that a request that was lost is still repeated in time.
     private static readonly TimeSpan s_extended = TimeSpan.FromSeconds(45);
+
+    /// <summary>The longest limit that is extended.</summary>
+    public TimeSpan ShortMax { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <inheritdoc/>
     public override ITimer CreateTimer(
         TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
         bool isShortLimit =
-            state is CancellationTokenSource && dueTime > TimeSpan.Zero && dueTime <= s_shortMax;
+            state is CancellationTokenSource && dueTime > TimeSpan.Zero && dueTime <= ShortMax;
         return base.CreateTimer(
             callback, state, isShortLimit ? s_extended : dueTime, period);
     }

@@ -37,12 +37,15 @@ public sealed record AuthorizeRequest(
 /// <param name="Secret">For a reservation: the 32 bytes that start its session.</param>
 /// <param name="InPlaceOf">For ad hoc charging: the driver's own reservation at this location. It
 /// must not block or stop the session.</param>
+/// <param name="OnlineOnly">True if each session of the card must be authorized, so that the
+/// station must not keep the card in its cache.</param>
 public sealed record AuthorizeReply(
     Digest? Authorization = null,
     Timestamp? StartBy = null,
     EvseId? Evse = null,
     [property: JsonConverter(typeof(SecretConverter))] byte[]? Secret = null,
-    LegId? InPlaceOf = null)
+    LegId? InPlaceOf = null,
+    bool? OnlineOnly = null)
     : IDeviceBody<AuthorizeReply>
 {
     public static JsonTypeInfo<AuthorizeReply> Json => DeviceJson.Default.AuthorizeReply;

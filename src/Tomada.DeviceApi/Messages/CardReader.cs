@@ -39,6 +39,13 @@ public static class CardReaders
     /// <summary>The reason in the reply to an ID that matches several cards.</summary>
     public const string SeveralCards = "the ID matches several cards";
 
+    /// <summary>The reason in the reply to a card whose eMSP has been asked, and may still respond.
+    /// A repeated request gets that response.</summary>
+    public const string StillDeciding = "the card's provider is still deciding; try again";
+
+    /// <summary>The reason in the reply to a card whose eMSP has sent no decision.</summary>
+    public const string NoDecision = "the card's provider did not respond; try again later";
+
     /// <summary>Returns null for an invalid text. No text means the standard reader.</summary>
     public static CardReader? Parse(string? text) => text is null or Standard
         ? CardReader.None

@@ -117,6 +117,14 @@ internal sealed class PayerFinder(SocketParts parts, CableLine line)
         AuthorizeRequest request =
             new(card, parts.Evse.Id, IsGateway ? start : null, AdHoc: isAdHoc);
         CardDecision decision = await parts.Node.AuthorizeAsync(request, ct).ConfigureAwait(false);
+
+        // A gateway's transaction goes on meanwhile, and its card is repeated with its report.
+        for (int asked = 1; asked < ClientLimits.AuthorizeRequestsMax && !IsGateway
+            && decision.Why == CardReaders.StillDeciding; asked++)
+        {
+            decision = await parts.Node.AuthorizeAsync(request, ct).ConfigureAwait(false);
+        }
+
         if (decision.Accepted is { } reply)
         {
             return Of(reply, IsGateway ? start : Clock.Now);

@@ -106,6 +106,10 @@ public sealed class Station : IAsyncDisposable
             .ConfigureAwait(false);
     }
 
+    /// <summary>Returns whether a card must be authorized for each session, or null if the node
+    /// has not accepted it lately.</summary>
+    public bool? IsOnlineOnly(string card) => _node.IsOnlineOnly(card);
+
     /// <summary>
     /// Checks the card of a session that began earlier. Only a rejection of the card itself is a
     /// decision, because the terms at that start apply. It keeps no authorization.

@@ -56,7 +56,7 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
         {
             // A card that started without an Authorize may be unchecked, and must not stay cached.
             DateTimeOffset? until = running.IsApproved ? null : Now + OcppLimits.PlugInMax;
-            return new TagAnswer(true, until, running.Group);
+            return LimitCache(new TagAnswer(true, until, running.Group), tag, running);
         }
 
         ChargerEvse[] evses = evse is null ? [.. parts.Config.Evses] : [evse];
@@ -91,7 +91,23 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
         }
 
         Accept(tag);
-        return new TagAnswer(true, parts.ToWall(card.LeaveBy), GroupOf(card));
+        return LimitCache(new TagAnswer(true, parts.ToWall(card.LeaveBy), GroupOf(card)), tag);
+    }
+
+    /// <summary>Lets a card that must be authorized online expire once its driver has had time to
+    /// plug in. Nobody would pay for a session that the station starts from its cache.</summary>
+    /// <param name="answer">The response to the tag.</param>
+    /// <param name="tag">Any tag.</param>
+    /// <param name="transaction">The tag's transaction. After a restart, only it shows that the tag
+    /// is a card, which may be such a one.</param>
+    public TagAnswer LimitCache(TagAnswer answer, string tag, OcppTransaction? transaction = null)
+    {
+        DateTimeOffset soon = Now + OcppLimits.PlugInMax;
+        bool isOnlineOnly =
+            parts.Station.IsOnlineOnly(tag) ?? transaction is { Card: not null, IsFree: false };
+        return answer.IsAccepted && isOnlineOnly && !(answer.Until < soon)
+            ? answer with { Until = soon }
+            : answer;
     }
 
     /// <summary>Checks the card of a transaction that started offline.</summary>

@@ -39,7 +39,9 @@ internal sealed class TransactionEvents(
         }
 
         return transaction.IsDone || transaction.BelongsTo(next.Token)
-            ? await transactions.DecideAsync(transaction).ConfigureAwait(false)
+            ? transactions.Tags.LimitCache(
+                await transactions.DecideAsync(transaction).ConfigureAwait(false), next.Token,
+                transaction)
             : TagAnswer.Unknown;
     }
 

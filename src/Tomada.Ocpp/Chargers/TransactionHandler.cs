@@ -125,8 +125,8 @@ internal sealed class TransactionHandler
             transaction = _starts.Known(start) ?? Open(start);
         }
 
-        return new StartAnswer(
-            transaction.Number, await DecideAsync(transaction).ConfigureAwait(false));
+        TagAnswer answer = await DecideAsync(transaction).ConfigureAwait(false);
+        return new StartAnswer(transaction.Number, Tags.LimitCache(answer, start.Tag, transaction));
     }
 
     /// <summary>Stores a new transaction. The caller holds the gate.</summary>

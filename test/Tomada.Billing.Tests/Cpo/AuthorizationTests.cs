@@ -78,7 +78,10 @@ public sealed class AuthorizationTests : IAsyncDisposable
             CpoWorld.Home, "alias", true,
             isWhitelisted ? Whitelist.AllowedOffline : Whitelist.Never, isFresh);
 
-        Assert.Equal(result, (await _world.TapAsync()).Result);
+        CardVerdict verdict = await _world.TapAsync();
+        Assert.Equal(
+            (result, result == "offline" ? ReplyCode.Ok : ReplyCode.Unavailable),
+            (verdict.Result, verdict.Code));
     }
 
     [Fact]

@@ -221,6 +221,20 @@ public class AdHocSessionTests
         Assert.Contains("offline limit", (await plug.HearAsync(CableKind.Stop)).Why);
     }
 
+    [Fact]
+    public async Task A_station_without_a_gateway_asks_again_while_the_eMSP_is_deciding()
+    {
+        await using AdHocWorld world = await AdHocWorld.StartAsync();
+        MemoryPlug plug = world.Plug(card: Card, isGateway: false);
+        MessageId first = (await world.RequestAsync<AuthorizeRequest>(RequestOp.Authorize)).Id;
+        world.Answer(
+            RequestOp.Authorize,
+            Reply.Refused(first, ReplyCode.Unavailable, CardReaders.StillDeciding));
+        await AcceptAsync(world);
+        await FreeAsync(world);
+        Assert.False((await plug.HearAsync(CableKind.Started)).IsUndecided);
+    }
+
     private static StartCommand Start => new(AdHocWorld.Evse, null, s_payer, Connector: 2);
 
     private static CableLine Draw(long energyWh) => new(CableKind.Draw, EnergyWh: energyWh);

@@ -66,12 +66,12 @@ internal sealed class AdHocWorld : IAsyncDisposable, IProgress<StationEvent>
     /// <summary>Offers a transaction. By default it is new and starts now.</summary>
     public MemoryPlug Plug(
         MessageId? transaction = null, string? card = null, Timestamp? at = null,
-        bool isPast = false, bool isFree = false)
+        bool isPast = false, bool isFree = false, bool isGateway = true)
     {
         MemoryPlug plug = new(isPast);
         plug.Say(new CableLine(CableKind.Plug, AtMs: at?.UnixMs)
         {
-            Transaction = transaction ?? new MessageId(Guid.CreateVersion7()),
+            Transaction = isGateway ? transaction ?? new MessageId(Guid.CreateVersion7()) : null,
             Card = card,
             IsFree = isFree,
         });

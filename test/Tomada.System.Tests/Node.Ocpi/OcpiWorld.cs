@@ -21,6 +21,9 @@ internal sealed class OcpiWorld : IAsyncDisposable
     /// <summary>The nodes of br-aaa, br-bbb and so on.</summary>
     public List<WorldNode> Nodes { get; } = [];
 
+    /// <summary>The nodes' clocks.</summary>
+    public List<PatientClock> Clocks { get; } = [];
+
     public WorldNode A => Nodes[0];
 
     public WorldNode B => Nodes[1];
@@ -34,8 +37,9 @@ internal sealed class OcpiWorld : IAsyncDisposable
         OcpiWorld world = new(companies);
         for (int at = 0; at < companies; at++)
         {
+            world.Clocks.Add(new PatientClock());
             InProcessNode node = world._network.Own(
-                new InProcessNode(world._network.CreateData(configure), new PatientClock()));
+                new InProcessNode(world._network.CreateData(configure), world.Clocks[at]));
             world.Nodes.Add(new WorldNode(TestNetwork.CompanyAt(at), node, world));
         }
 

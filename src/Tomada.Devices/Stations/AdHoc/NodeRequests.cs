@@ -19,7 +19,21 @@ internal sealed record CardDecision(
 /// <summary>The requests that a station sends for ad hoc charging, each with a timeout.</summary>
 internal sealed class NodeRequests(DeviceLink link, string? reader = null)
 {
+    // The latest accepted cards, in memory only. The newest is last.
+    private readonly List<(string Card, bool IsOnlineOnly)> _accepted = [];
+
     public LedgerClock Clock => link.Clock;
+
+    /// <inheritdoc cref="Station.IsOnlineOnly"/>
+    public bool? IsOnlineOnly(string card)
+    {
+        lock (_accepted)
+        {
+            int at = _accepted.FindLastIndex(
+                each => each.Card.Equals(card, StringComparison.OrdinalIgnoreCase));
+            return at < 0 ? null : _accepted[at].IsOnlineOnly;
+        }
+    }
 
     public Task WaitForConnectionAsync(CancellationToken ct) => link.WaitForConnectionAsync(ct);
 
@@ -47,6 +61,13 @@ internal sealed class NodeRequests(DeviceLink link, string? reader = null)
         if (reply.Ok && reply.TryRead(out AuthorizeReply? accepted, out _)
             && accepted is { Authorization: not null } or { Secret: not null })
         {
+            lock (_accepted)
+            {
+                _accepted.Add((request.Card, accepted.OnlineOnly == true));
+                _accepted.RemoveRange(
+                    0, Math.Max(0, _accepted.Count - ClientLimits.AcceptedCardsMax));
+            }
+
             return new CardDecision(accepted);
         }
 

@@ -153,7 +153,7 @@ internal sealed class TokenAuthorizer(
     private OcpiReply Reject(OcpiRequest request, AcceptedCard card, CardVerdict verdict)
     {
         // After an error, a backend would accept any other card from its whitelist.
-        if (verdict.Result == "unreachable" && card.Whitelist == Whitelist.Never
+        if (verdict.Result is "unreachable" or "undecided" && card.Whitelist == Whitelist.Never
             && request.Partner.Connection.IsHub)
         {
             return OcpiReply.NotForwarded(

@@ -18,6 +18,7 @@ internal sealed class EmspModule : OcpiModule, IDisposable
     private readonly OcpiContext _context;
     private readonly EmspService _emsp;
     private readonly RoamingPartners _partners;
+    private readonly TokenAuthorizer _authorizer;
     private readonly OutsideCards _outside;
     private readonly Func<Digest, CpoSession?> _findOwn;
 
@@ -37,10 +38,10 @@ internal sealed class EmspModule : OcpiModule, IDisposable
         Commands = new BackendCommands(context);
         new SessionCommands(context, directory, emsp, Tokens, cards.Cards).AddTo(Commands);
         _partners = new RoamingPartners(context, emsp, Tokens);
-        TokenAuthorizer authorizer = new(context, Tokens, IsAccepted);
-        emsp.Backends.Ask = authorizer.AskAsync;
+        _authorizer = new TokenAuthorizer(context, Tokens, IsAccepted);
+        emsp.Backends.Ask = _authorizer.AskAsync;
         cards.Outside.IsAccepted = IsAccepted;
-        cards.Outside.Discover = authorizer.DiscoverAsync;
+        cards.Outside.Discover = _authorizer.DiscoverAsync;
 
         bool IsAccepted(string connection, string party) =>
             emsp.Outside.Find(connection, OcpiParty.Parse(party).Company) is { IsOn: true };
@@ -99,6 +100,7 @@ internal sealed class EmspModule : OcpiModule, IDisposable
     {
         _emsp.Backends.Ask = null;
         _outside.Discover = null;
+        _authorizer.Dispose();
         Tokens.Dispose();
     }
 

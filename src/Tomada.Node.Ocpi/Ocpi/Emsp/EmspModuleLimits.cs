@@ -26,8 +26,24 @@ internal static class EmspModuleLimits
     /// <summary>Sessions or CDRs in a page that the node serves.</summary>
     public const int PageSizeMax = 200;
 
-    /// <summary>How long the node waits for the backend to authorize a card.</summary>
+    /// <summary>Authorization requests to one connection that are running, or whose response waits
+    /// for its card. Further cards get no decision.</summary>
+    public const int AuthorizeRequestsMax = 4_096;
+
+    /// <summary>How long a station's request waits for the decision about a card. Then your own
+    /// backend's whitelisted card is accepted, and any other is undecided.</summary>
     public static readonly TimeSpan AuthorizeTimeout = TimeSpan.FromSeconds(1.5);
+
+    /// <summary>How long a partner or a backend has to decide about an undecided card. A station's
+    /// repeated request joins the running one.</summary>
+    public static readonly TimeSpan AuthorizeDeadline = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long after a request its response is kept for the card's next tap.</summary>
+    public static readonly TimeSpan AuthorizeKeptFor = TimeSpan.FromSeconds(30);
+
+    /// <summary>The least time between two requests to a roaming partner about a card that got no
+    /// decision.</summary>
+    public static readonly TimeSpan AuthorizeRetryPause = TimeSpan.FromSeconds(5);
 
     /// <summary>The time after which the result of a command is TIMEOUT.</summary>
     public static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(30);

@@ -1,6 +1,6 @@
-using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Tomada.Charging;
+using Tomada.DeviceApi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
@@ -11,45 +11,65 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Emsp;
 
-/// <summary>Asks a backend in real time whether one of its cards may charge.</summary>
+/// <summary>Asks a backend or a roaming partner in real time whether a card may charge.</summary>
 internal sealed class TokenAuthorizer(
-    OcpiContext context, BackendTokens tokens, Func<string, string, bool> isAccepted)
+    OcpiContext context, BackendTokens tokens, Func<string, string, bool> isAccepted) : IDisposable
 {
     public const string FailingProblem = "authorize-failed";
 
     private const string NotHere = "the card's provider does not allow it at this charging point";
+    private const string NotItsCard = "the card's provider does not accept it";
 
-    /// <summary>The requests in a row without a decision, for each connection.</summary>
-    private readonly ConcurrentDictionary<string, int> _failures = [];
-
-    /// <summary>The responses about unknown cards, so that one tap needs only one request.
-    /// </summary>
-    private readonly ConcurrentDictionary<(long Token, EvseId Evse), (OcpiResponse Answer, long At)>
-        _discovered = [];
+    private readonly AuthorizeRequests _requests = new(context);
 
     /// <inheritdoc cref="ICards.DiscoverAsync"/>
-    public async Task DiscoverAsync(
+    public async Task<string?> DiscoverAsync(
         string cardId, IReadOnlyList<EvseId> evses, CancellationToken ct)
     {
-        foreach (var old in _discovered.Where(each => !IsFresh(each.Value.At)))
-        {
-            _discovered.TryRemove(old);
-        }
-
         if (CardId.Normalize(cardId) is not { } id)
         {
-            return;
+            return null;
         }
 
-        await foreach (Task<BackendToken?> asked in Task.WhenEach(context.Partners.All
-            .Where(each => each.Connection.AuthorizesUnknown)
-            .Select(each => DiscoverAsync(each, id, evses, ct))))
+        using CancellationTokenSource late = new(EmspModuleLimits.AuthorizeTimeout, context.Clock);
+        using CancellationTokenSource waiting =
+            CancellationTokenSource.CreateLinkedTokenSource(ct, late.Token);
+        CardQuestion[] questions =
+        [
+            .. from partner in context.Partners.All
+               where partner.Connection.AuthorizesUnknown && partner.IsRegistered
+                   && partner.Offers(ModuleIds.Tokens, OcpiSide.Sender)
+               select new CardQuestion(partner, id, evses[0], Party: null),
+        ];
+        List<string?> reasons = [];
+        await foreach (Task<(bool IsAccepted, string? Why)> asked in Task.WhenEach(
+            questions.Select(each => DiscoverAsync(each, evses, waiting.Token))))
         {
-            if (await asked is { } found && isAccepted(found.Connection, found.Party))
+            (bool isFound, string? why) = await asked;
+            reasons.Add(why);
+            if (isFound)
             {
-                return;
+                // The other partners' responses are of no use now.
+                await late.CancelAsync();
+                Array.ForEach(questions, each => _requests.Finish(each));
+                return null;
             }
         }
+
+        // The repeat needs the responses that have arrived, or partners would take turns forever.
+        if (reasons.Contains(CardReaders.StillDeciding))
+        {
+            return CardReaders.StillDeciding;
+        }
+
+        if (reasons.Contains(CardReaders.NoDecision))
+        {
+            Array.ForEach(questions, _requests.Pause);
+            return CardReaders.NoDecision;
+        }
+
+        Array.ForEach(questions, each => _requests.Finish(each));
+        return reasons.Find(each => each is not null);
     }
 
     /// <inheritdoc cref="AskBackend"/>
@@ -88,58 +108,35 @@ internal sealed class TokenAuthorizer(
             : await AuthorizeAsync(partner, token, stored, listed, evses, ct);
     }
 
-    private async Task<BackendVerdict> AuthorizeAsync(
-        OcpiPartner partner, long token, BackendToken stored, BackendUse listed,
-        IReadOnlyList<EvseId> evses, CancellationToken ct)
-    {
-        OcpiResponse response =
-            _discovered.TryRemove((token, evses[0]), out var known) && IsFresh(known.At)
-                ? known.Answer
-                : await partner.SendAsync(CallOf(partner, listed, evses[0]), ct);
-
-        // A card that was learned from a tap can have another contract or eMSP by now.
-        BackendToken? present = stored.IsLearned ? ReadToken(partner, response, stored.Uid) : null;
-        if (stored.IsLearned && (response.IsNotFound || (present ?? stored).Party != stored.Party))
-        {
-            await Database.RunLongAsync(() =>
-            {
-                tokens.Cards.Miss([token], CardLimits.TokenMissesMax);
-                return true;
-            });
-            return new BackendVerdict(listed, "the card's provider has changed; present it again");
-        }
-
-        listed = present is null ? listed : TokenJson.UseOf(present);
-        BackendVerdict? verdict = Read(response, listed, evses);
-        await (verdict is null ? NoteFailureAsync(partner, response) : NoteDecisionAsync(partner));
-        if (verdict is not null)
-        {
-            return verdict;
-        }
-
-        return stored.Whitelist == TokenWhitelist.Never
-            ? new BackendVerdict(
-                listed, "the card's provider did not respond; try again later", IsTemporary: true)
-            : new BackendVerdict(listed);
-    }
+    public void Dispose() => _requests.Dispose();
 
     /// <summary>Returns null if the response has no decision.</summary>
-    private static BackendVerdict? Read(
-        OcpiResponse response, BackendUse listed, IReadOnlyList<EvseId> evses)
+    private static Decision? Read(OcpiResponse response, IReadOnlyList<EvseId> evses)
     {
-        // Some backends send a rejection with an HTTP error, so the body is read first.
+        // A failure of the server or of a hub's routing is no decision, whatever its HTTP status.
         string? allowed = OcpiJson.TextOf(response.Object, "allowed")?.ToUpperInvariant();
+        if (response.StatusCode >= OcpiStatus.HubError
+            || (allowed is null && response.StatusCode >= OcpiStatus.ServerError))
+        {
+            return null;
+        }
+
+        // Some backends send a rejection with an HTTP error, so the body is read first.
         if (allowed is null || (allowed == "ALLOWED" && !response.IsSuccess))
         {
-            // HTTP 404 without an OCPI status comes from a reverse proxy or a missing endpoint.
-            return response.HttpStatus == 403 || response is { IsNotFound: true, StatusCode: not 0 }
-                ? new BackendVerdict(listed, "the card's provider does not accept it")
-                : null;
+            return response switch
+            {
+                { StatusCode: OcpiStatus.UnknownLocation } => new(NotHere),
+
+                // HTTP 404 without an OCPI status comes from a reverse proxy or a missing endpoint.
+                { HttpStatus: 403 } or { IsNotFound: true, StatusCode: not 0 } => new(NotItsCard),
+                _ => null,
+            };
         }
 
         if (allowed != "ALLOWED")
         {
-            return new BackendVerdict(listed, allowed switch
+            return new(allowed switch
             {
                 "BLOCKED" or "EXPIRED" => VoucherIssuer.CardInvalid,
                 "NO_CREDIT" => "the card's account has no credit",
@@ -153,12 +150,7 @@ internal sealed class TokenAuthorizer(
             List<string> uids = info.OptionalObject("location")?.Texts("evse_uids") ?? [];
             bool isHere = uids.Count == 0 || uids.Intersect(
                 evses.Select(OutgoingIds.Of), StringComparer.OrdinalIgnoreCase).Any();
-            BackendUse use = listed with
-            {
-                Method = BackendUse.AuthRequest,
-                Reference = info.OptionalId("authorization_reference"),
-            };
-            return new BackendVerdict(use, isHere ? null : NotHere);
+            return new(isHere ? null : NotHere, info.OptionalId("authorization_reference"));
         }
         catch (OcpiFieldException)
         {
@@ -166,25 +158,101 @@ internal sealed class TokenAuthorizer(
         }
     }
 
-    private bool IsFresh(long at) =>
-        context.Clock.GetElapsedTime(at) < EmspModuleLimits.CommandTimeout;
-
-    private async Task<BackendToken?> DiscoverAsync(
-        OcpiPartner partner, string id, IReadOnlyList<EvseId> evses, CancellationToken ct)
+    private async Task<BackendVerdict> AuthorizeAsync(
+        OcpiPartner partner, long token, BackendToken stored, BackendUse listed,
+        IReadOnlyList<EvseId> evses, CancellationToken ct)
     {
-        string type = TokenJson.NameOf(CardId.Spell(id) == id ? CardType.Rfid : CardType.Other);
-        OcpiCall call = CallOf(partner, CardId.Spell(id), type, evses[0]);
-        OcpiResponse response = await partner.SendAsync(
-            call with { IsOpenRouted = partner.Connection.HubParty is not null }, ct);
-        if (ReadToken(partner, response, id) is not { } token
-            || Read(response, TokenJson.UseOf(token), evses) is not { Why: null }
-            || await tokens.StoreAsync([token]) is not [{ Number: { } number }])
+        // Another member accepts a whitelisted card by itself if this node takes longer.
+        bool isBrief = !stored.IsOutside && stored.Whitelist != TokenWhitelist.Never;
+        using CancellationTokenSource late = new(
+            isBrief ? Timeout.InfiniteTimeSpan : EmspModuleLimits.AuthorizeTimeout, context.Clock);
+        using CancellationTokenSource waiting =
+            CancellationTokenSource.CreateLinkedTokenSource(ct, late.Token);
+        CardQuestion question =
+            new(partner, CardId.Normalize(stored.Uid) ?? stored.Uid, evses[0], stored.Party);
+        OcpiCall call = CallOf(question, listed.Uid, listed.Type) with
         {
-            return null;
+            Timeout =
+                isBrief ? EmspModuleLimits.AuthorizeTimeout : EmspModuleLimits.AuthorizeDeadline,
+        };
+        OcpiResponse? response = await _requests.JoinAsync(
+            question, call, given => Read(given, evses) is not null, waiting.Token);
+        if (response is null)
+        {
+            return new BackendVerdict(listed, CardReaders.StillDeciding, IsTemporary: true);
         }
 
-        _discovered[(number, evses[0])] = (response, context.Clock.GetTimestamp());
-        return token;
+        if (Read(response, evses) is not { } decision)
+        {
+            _requests.Pause(question);
+            return stored.Whitelist == TokenWhitelist.Never
+                ? new BackendVerdict(listed, CardReaders.NoDecision, IsTemporary: true)
+                : new BackendVerdict(listed);
+        }
+
+        _requests.Finish(question);
+
+        // A card that was learned from a tap can have another contract or eMSP by now.
+        BackendToken? present = stored.IsLearned ? ReadToken(partner, response, stored.Uid) : null;
+        if ((present ?? stored).Party != stored.Party
+            || (stored.IsLearned && response.IsNotFound && decision.Why == NotItsCard))
+        {
+            await Database.RunLongAsync(() =>
+            {
+                tokens.Cards.Miss([token], CardLimits.TokenMissesMax);
+                return true;
+            });
+            return new BackendVerdict(listed, "the card's provider has changed; present it again");
+        }
+
+        BackendUse use = present is null ? listed : TokenJson.UseOf(present);
+        return decision.Why is null
+            ? new(use with { Method = BackendUse.AuthRequest, Reference = decision.Reference })
+            : new(use, decision.Why);
+    }
+
+    /// <summary>Stores a new card that its eMSP allows. The response then authorizes it as a known
+    /// card. The reason is null if the partner does not know the card.</summary>
+    private async Task<(bool IsAccepted, string? Why)> DiscoverAsync(
+        CardQuestion question, IReadOnlyList<EvseId> evses, CancellationToken waiting)
+    {
+        (OcpiPartner partner, string id) = (question.Partner, question.Card);
+        string type = TokenJson.NameOf(CardId.Spell(id) == id ? CardType.Rfid : CardType.Other);
+        OcpiResponse? response = await _requests.JoinAsync(
+            question, CallOf(question, CardId.Spell(id), type), IsDecision, waiting);
+        if (response is null || !IsDecision(response))
+        {
+            return (false, response is null ? CardReaders.StillDeciding : CardReaders.NoDecision);
+        }
+
+        if (ReadToken(partner, response, id) is not { } token)
+        {
+            return (false, null);
+        }
+
+        if (Read(response, evses) is not { Why: null })
+        {
+            return (false, Read(response, evses)?.Why);
+        }
+
+        if (await tokens.StoreAsync([token]) is not [{ Number: not null }]
+            || !isAccepted(token.Connection, token.Party))
+        {
+            return (false, null);
+        }
+
+        _requests.Finish(question, question with { Party = token.Party });
+        return (true, null);
+
+        // Partners have many ways to say that a card is not theirs. Nobody can be billed for a
+        // card that is allowed without its token.
+        bool IsDecision(OcpiResponse given) => Read(given, evses) switch
+        {
+            null => given.Outcome == OcpiOutcome.Rejected
+                && given.StatusCode is >= OcpiStatus.ClientError and < OcpiStatus.ServerError,
+            { Why: null } => given.Object?["token"] is JsonObject,
+            _ => true,
+        };
     }
 
     /// <summary>Reads the token in a response. No block of it would reach the node, so each tap
@@ -210,52 +278,27 @@ internal sealed class TokenAuthorizer(
         }
     }
 
-    private Task NoteFailureAsync(OcpiPartner partner, OcpiResponse response)
-    {
-        const int Most = EmspModuleLimits.AuthorizeFailuresMax;
-        if (_failures.AddOrUpdate(partner.Name, 1, (_, count) => count + 1) % Most != 0)
-        {
-            return Task.CompletedTask;
-        }
-
-        string why = response.IsSuccess ? "The response has no valid decision." : response.Why;
-        return context.Problems.RaiseAsync(new OcpiProblem(
-            partner.Name, FailingProblem, ModuleIds.Tokens,
-            $"At least {Most} authorization requests in a row failed, so cards are accepted "
-            + "unchecked, or rejected if their whitelist is NEVER. Repair the backend's "
-            + $"authorize endpoint. {why}"));
-    }
-
-    private Task NoteDecisionAsync(OcpiPartner partner)
-    {
-        // The problem may be left from before a restart.
-        bool mayBeListed = !_failures.TryGetValue(partner.Name, out int count)
-            || count >= EmspModuleLimits.AuthorizeFailuresMax;
-        _failures[partner.Name] = 0;
-        return mayBeListed && context.Problems.List(partner.Name, FailingProblem).Count > 0
-            ? context.Problems.ClearAsync(partner.Name, FailingProblem, ModuleIds.Tokens)
-            : Task.CompletedTask;
-    }
-
-    private OcpiCall CallOf(OcpiPartner partner, BackendUse use, EvseId id) =>
-        CallOf(partner, use.Uid, use.Type, id) with { To = OcpiParty.Parse(use.Party) };
-
     /// <summary>Some backends decide only for one EVSE. The CPO lists the card's own first.
     /// </summary>
-    private OcpiCall CallOf(OcpiPartner partner, string uid, string type, EvseId id) =>
+    private OcpiCall CallOf(CardQuestion question, string uid, string type) =>
         new(HttpMethod.Post, ModuleIds.Tokens, OcpiSide.Sender, uid, "authorize")
         {
-            Body = context.Ledger.State().Evses.GetValueOrDefault(id) is { } evse
+            Body = context.Ledger.State().Evses.GetValueOrDefault(question.Evse) is { } evse
                 ? new JsonObject
                 {
                     ["location_id"] = OutgoingIds.Of(evse.Published.Location),
-                    ["evse_uids"] = new JsonArray((JsonNode)OutgoingIds.Of(id)),
+                    ["evse_uids"] = new JsonArray((JsonNode)OutgoingIds.Of(question.Evse)),
                 }
                 : null,
             BodyKind = ObjectKind.LocationReferences,
             DataKind = ObjectKind.AuthorizationInfo,
             Query = [("type", type)],
-            From = partner.Connection.PartyOf(id.Company),
-            Timeout = EmspModuleLimits.AuthorizeTimeout,
+            From = question.Partner.Connection.PartyOf(question.Evse.Company),
+            To = OcpiParty.From(question.Party),
+            IsOpenRouted = question is { Party: null, Partner.Connection.HubParty: not null },
+            Timeout = EmspModuleLimits.AuthorizeDeadline,
         };
+
+    /// <summary>A response's reason for a rejection, or its authorization_reference.</summary>
+    private sealed record Decision(string? Why, string? Reference = null);
 }

@@ -21,8 +21,9 @@ internal sealed class CardLookup(
         ? database.Read(db => FindEitherForm(db, id, Find) ?? FindEitherForm(db, id, outside.Find))
         : null;
 
-    public Task DiscoverAsync(string cardId, IReadOnlyList<EvseId> evses, CancellationToken ct) =>
-        outside.Discover?.Invoke(cardId, evses, ct) ?? Task.CompletedTask;
+    public Task<string?> DiscoverAsync(
+        string cardId, IReadOnlyList<EvseId> evses, CancellationToken ct) =>
+        outside.Discover?.Invoke(cardId, evses, ct) ?? Task.FromResult<string?>(null);
 
     public IEnumerable<string> IdsStartingWith(string prefix) => database.Read(db => db.Select(
         """

@@ -69,8 +69,10 @@ internal interface ICards
 
     /// <summary>For a CPO: asks outside eMSPs about an unknown card, and stores the token of one
     /// that accepts it at the EVSEs.</summary>
-    Task DiscoverAsync(string cardId, IReadOnlyList<EvseId> evses, CancellationToken ct) =>
-        Task.CompletedTask;
+    /// <returns>Null if one accepts it or none knows it. Otherwise the reason for its rejection,
+    /// <see cref="CardReaders.StillDeciding"/> or <see cref="CardReaders.NoDecision"/>.</returns>
+    Task<string?> DiscoverAsync(string cardId, IReadOnlyList<EvseId> evses, CancellationToken ct) =>
+        Task.FromResult<string?>(null);
 
     /// <summary>For an eMSP: finds its own card by the alias that a CPO was given.</summary>
     OwnCard? Resolve(CompanyId owner, string alias);

@@ -19,7 +19,8 @@ internal sealed class OutsideCards(CompanyId self, CardAliases aliases)
     public Func<string, string, bool> IsAccepted { get; set; } = (_, _) => false;
 
     /// <inheritdoc cref="ICards.DiscoverAsync"/>
-    public Func<string, IReadOnlyList<EvseId>, CancellationToken, Task>? Discover { get; set; }
+    public Func<string, IReadOnlyList<EvseId>, CancellationToken, Task<string?>>? Discover
+    { get; set; }
 
     public static OwnCard? Resolve(SqliteConnection db, long number, long check) => db.Select(
         """

@@ -32,9 +32,14 @@ internal sealed class CardAuthorizer(
         new(CpoLimits.UnknownCardsPerSecond, CpoLimits.UnknownCardsBurst, wall);
 
     private readonly ConcurrentDictionary<string, long> _pausedAt = new(StringComparer.Ordinal);
+
+    /// <summary>Each station's last new card, while its repeats wait for a decision.</summary>
+    private readonly ConcurrentDictionary<string, string> _undecided = new(StringComparer.Ordinal);
+
     private readonly HolderFinder _holders = new(ledger, calls);
 
-    /// <summary>Decides within 3 s. An authorization is on disk when this returns.</summary>
+    /// <summary>Returns within 3 s, with the code UNAVAILABLE if the card's eMSP has not decided.
+    /// An authorization is on disk when this returns.</summary>
     /// <param name="station">The charging station's name, for the limit on unknown cards.</param>
     /// <param name="evses">The station's EVSEs at which the session may start.</param>
     /// <param name="request">The card, and the start if the session is already running.</param>
@@ -71,6 +76,9 @@ internal sealed class CardAuthorizer(
     private static CardVerdict Rejected(string result, ReplyCode code, string why) =>
         new(result, null, code, OrderResult.Brief(why));
 
+    private static CardVerdict Undecided(string why) => Rejected(
+        why == CardReaders.StillDeciding ? "undecided" : "unreachable", ReplyCode.Unavailable, why);
+
     private async Task<CardVerdict> DecideAsync(
         string station, IReadOnlyList<EvseId> evses, AuthorizeRequest request, CancellationToken ct)
     {
@@ -86,14 +94,15 @@ internal sealed class CardAuthorizer(
                 "unknown", ReplyCode.Invalid, $"body.reader: use {CardReaders.Allowed}");
         }
 
-        ListedCard[] found = await MatchAsync(request, reader, evses, ct);
+        (ListedCard[] found, string? reason) = await MatchAsync(request, reader, evses, ct);
         if (found is not [var card])
         {
-            CountUnknown(station);
-            return Rejected(
-                "unknown", ReplyCode.Unauthorized,
-                found.Length == 0 ? CardReaders.UnknownCard : CardReaders.SeveralCards);
+            return RejectUnknown(
+                station, request,
+                reason ?? (found.Length == 0 ? CardReaders.UnknownCard : CardReaders.SeveralCards));
         }
+
+        _undecided.TryRemove(KeyValuePair.Create(station, request.Card));
 
         // The eMSP may still be liable for a session that started before the card was blocked.
         if (!card.IsValid && request.StartedAt is null)
@@ -114,27 +123,52 @@ internal sealed class CardAuthorizer(
                 "the EVSE has no tariff; publish it with 'tomada company put-evse'");
         }
 
-        return await AskAsync(card, grant, request.StartedAt, request.AdHoc, ct);
+        CardVerdict verdict = await AskAsync(card, grant, request.StartedAt, request.AdHoc, ct);
+        return verdict.Reply is { } reply && card.Whitelist == Whitelist.Never
+            ? verdict with { Reply = reply with { OnlineOnly = true } }
+            : verdict;
     }
 
     /// <summary>Only a card that no accepted eMSP has listed waits for the outside ones.</summary>
-    private async Task<ListedCard[]> MatchAsync(
+    private async Task<(ListedCard[] Found, string? Why)> MatchAsync(
         AuthorizeRequest request, CardReader reader, IReadOnlyList<EvseId> evses,
         CancellationToken ct)
     {
         ListedCard[] found = cards.Match(request.Card, reader);
         if (!evses.All(TakesOutside))
         {
-            return Array.FindAll(found, each => !each.IsOutside);
+            return (Array.FindAll(found, each => !each.IsOutside), null);
         }
 
         if (!found.All(each => each.IsPartyOff) || evses.Count == 0)
         {
-            return found;
+            return (found, null);
         }
 
-        await cards.DiscoverAsync(request.Card, evses, ct);
-        return cards.Match(request.Card, reader);
+        return await cards.DiscoverAsync(request.Card, evses, ct) is { } why
+            ? ([], why)
+            : (cards.Match(request.Card, reader), null);
+    }
+
+    private CardVerdict RejectUnknown(string station, AuthorizeRequest request, string why)
+    {
+        // A partner that is down must not lift the limit on guessing, but a repeat is no guess.
+        if (!_undecided.TryRemove(station, out string? last) || last != request.Card)
+        {
+            CountUnknown(station);
+        }
+
+        // A station reports a session only after a decision, so an older one gets a rejection.
+        bool isOld = ledger.Now() > request.StartedAt?.Plus(
+            ChargingLimits.ClockSlack * ledger.State().Clock.Factor);
+        if (why == CardReaders.StillDeciding || (why == CardReaders.NoDecision && !isOld))
+        {
+            _undecided[station] = request.Card;
+            return Undecided(why);
+        }
+
+        bool isUnknown = why is CardReaders.UnknownCard or CardReaders.SeveralCards;
+        return Rejected(isUnknown ? "unknown" : "rejected", ReplyCode.Unauthorized, why);
     }
 
     /// <summary>A backend has its own roaming partners, and bills them itself.</summary>
@@ -175,15 +209,9 @@ internal sealed class CardAuthorizer(
             return await OpenReservationAsync(leg, startedAt is null ? null : grant);
         }
 
-        // After a temporary rejection, the voucher of a running session is requested again.
-        // So is that of a session which began offline under a standing voucher.
-        bool isCovered = grant.Standing is not null
-            && ledger.Now() > startedAt?.Plus(ChargingLimits.ClockSlack * state.Clock.Factor);
-        if (result is { Voucher: null } && !isCovered
-            && (startedAt is null || result.IsTemporary != true))
+        if (result is { Voucher: null } && Reject(card, grant, startedAt, result) is { } rejected)
         {
-            return Rejected(
-                "rejected", ReplyCode.Unauthorized, result.Why ?? $"{card.Home} rejected the card");
+            return rejected;
         }
 
         if (result?.Voucher is { } voucher)
@@ -200,6 +228,27 @@ internal sealed class CardAuthorizer(
         return await GrantAsync(state, card, grant, evses, startedAt);
     }
 
+    /// <summary>Returns null if a session that has started can go on without a voucher.</summary>
+    private CardVerdict? Reject(
+        ListedCard card, Grant grant, Timestamp? startedAt, AuthorizeResult result)
+    {
+        // An outside card has no offline terms, so its station keeps asking for the decision.
+        if (result.Why is CardReaders.StillDeciding or CardReaders.NoDecision
+            && (startedAt is null || (card.IsOutside && result.Why == CardReaders.StillDeciding)))
+        {
+            return Undecided(result.Why);
+        }
+
+        // After a temporary rejection, the voucher of a running session is requested again.
+        // So is that of a session which began offline under a standing voucher.
+        bool isCovered = grant.Standing is not null && ledger.Now() > startedAt?.Plus(
+            ChargingLimits.ClockSlack * ledger.State().Clock.Factor);
+        return isCovered || (startedAt is not null && result.IsTemporary == true)
+            ? null
+            : Rejected(
+                "rejected", ReplyCode.Unauthorized, result.Why ?? $"{card.Home} rejected the card");
+    }
+
     private async Task<CardVerdict> GrantAsync(
         LedgerState state, ListedCard card, Grant grant, ImmutableArray<EvseId> evses,
         Timestamp? startedAt)
@@ -211,13 +260,15 @@ internal sealed class CardAuthorizer(
 
         // A reservation needs no further credit, so this is checked after the eMSP's response.
         string? noCredit = checks.WhyNoCredit(state, grant);
-        string? stop = noCredit ?? WhyOutOfService(state, evses)
-            ?? (grant.Voucher is null ? WhyNotOffline(card) : null)
-            ?? (grant.Voucher is null ? covers.WhyNotStart(state, grant) : null);
+        string? barred = noCredit ?? WhyOutOfService(state, evses);
+        string? stop = barred ?? (grant.Voucher is null
+            ? WhyNotOffline(card) ?? covers.WhyNotStart(state, grant)
+            : null);
         if (stop is not null && startedAt is null)
         {
             return Rejected(
-                noCredit is null ? "unreachable" : "no-credit", ReplyCode.Unauthorized, stop);
+                noCredit is null ? "unreachable" : "no-credit",
+                barred is null ? ReplyCode.Unavailable : ReplyCode.Unauthorized, stop);
         }
 
         // A session that already runs is stopped, but the energy so far can still be billed.

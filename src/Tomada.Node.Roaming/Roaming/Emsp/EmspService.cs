@@ -327,7 +327,7 @@ internal sealed partial class EmspService : IAsyncDisposable
         BackendVerdict? backend = await Backends.DecideAsync(owner, call, ct).ConfigureAwait(false);
         AuthorizeResult result = await _store.WriteAsync(
             rows => _issuer.Authorize(rows, owner, call, backend), ct).ConfigureAwait(false);
-        if (result.Why is { } why && _logs.TryTake(owner))
+        if (result.Why is { } why and not CardReaders.StillDeciding && _logs.TryTake(owner))
         {
             LogRejected(Logger, call.Evses[0], why);
         }

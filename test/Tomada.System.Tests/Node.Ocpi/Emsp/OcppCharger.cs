@@ -17,6 +17,9 @@ internal sealed class OcppCharger : IAsyncDisposable
     /// <summary>The status of its responses to commands. If null, it accepts them.</summary>
     public string? Rejection { get; set; }
 
+    /// <summary>When the card of the last response leaves the station's cache.</summary>
+    public DateTimeOffset? CachedUntil { get; private set; }
+
     private static string Now => DateTime.UtcNow.ToString("O", CultureInfo.InvariantCulture);
 
     public async Task ConnectAsync(Uri url)
@@ -96,7 +99,10 @@ internal sealed class OcppCharger : IAsyncDisposable
         string id = Guid.NewGuid().ToString();
         _calls[id] = new(TaskCreationOptions.RunContinuationsAsynchronously);
         await SendAsync(new JsonArray(2, id, action, payload));
-        return await _calls[id].Task.WaitAsync(Eventually.Timeout, OcpiWorld.Stop);
+        JsonNode result = await _calls[id].Task.WaitAsync(Eventually.Timeout, OcpiWorld.Stop);
+        CachedUntil = (DateTimeOffset?)(result as JsonObject)?["idTagInfo"]?["expiryDate"]
+            ?? CachedUntil;
+        return result;
     }
 
     private Task SendAsync(JsonArray frame) => _socket.SendAsync(

@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Charging;
+using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
@@ -241,6 +242,7 @@ public sealed class RoamingPartnerTests : IAsyncDisposable
         await Eventually.UntilAsync(() => Own.Cards.Cards.Find(AbcCard)?.Home == member.Company);
         TaskCompletionSource hang = new(TaskCreationOptions.RunContinuationsAsynchronously);
         hub.Hang = hang.Task;
+        _world.Network.Clocks[0].ShortMax = EmspModuleLimits.AuthorizeDeadline;
         Task unknown = Own.Cpo.Cards.AuthorizeAsync("CP", [PartnerWorld.Evse], new(Unlisted), Stop);
         await hub.WaitForAsync("tokens", each => each.Path[^1] == "authorize");
         Assert.Equal("Accepted", await Charger.AuthorizeAsync(AbcCard));

@@ -268,6 +268,40 @@ public sealed class TokenTests
         Assert.Single(node.Requests);
     }
 
+    [Fact]
+    public async Task A_repeated_tap_gets_the_late_decision_of_the_backend()
+    {
+        await using EmspNode node = await StartAsync();
+        await node.PutAsync(Token(whitelist: "NEVER"));
+        TaskCompletionSource<(int, int, JsonNode?)> response = new();
+        node.Respond = (_, ct) => response.Task.WaitAsync(ct);
+        Task<BackendVerdict> first = node.Service.Backends.Ask!(1, [Evse], null, Stop);
+        node.Wall.Advance(TimeSpan.FromSeconds(8));
+        Assert.True((await first).IsTemporary);
+
+        response.SetResult((200, 1000, new JsonObject { ["allowed"] = "ALLOWED" }));
+        Assert.NotNull((await node.TapAsync()).Voucher);
+        Assert.Single(node.Requests);
+    }
+
+    [Theory]
+    [InlineData("FR*DEF", "734012", "FR-DEF")]
+    [InlineData("nl*ghi", "DE-OLD-C87654321-0", "NL-GHI")]
+    [InlineData("Shell", "DE-OLD-C87654321-0", "DE-OLD")]
+    [InlineData("Go-EVs", "734012", "NL-HUB")]
+    public async Task A_hubs_token_without_a_party_belongs_to_its_issuer_or_its_contract(
+        string issuer, string contract, string party)
+    {
+        await using EmspNode node = await StartAsync();
+        OcpiPartner hub = await node.ConnectHubAsync(OcpiVersion.V211);
+        JsonObject token = Token();
+        Array.ForEach(["country_code", "party_id", "contract_id"], name => token.Remove(name));
+        (token["issuer"], token["auth_id"]) = (issuer, contract);
+        node.Answer(new JsonArray(token));
+        Assert.Null(await node.Context.Pulls.PullAsync(hub, "tokens", true, Stop));
+        Assert.Equal(party, node.Cards.Backend.Find(1)!.Party);
+    }
+
     private static JsonObject Patch(bool isValid, string? updated = null) =>
         new() { ["valid"] = isValid, ["last_updated"] = updated };
 
