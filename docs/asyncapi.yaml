@@ -8752,6 +8752,8 @@ components:
               type: "string"
               pattern: "^[0-9a-f]{64}/([1-9]|1[0-6])$"
               description: "trip/number"
+            onlineOnly:
+              type: ["boolean","null"]
         reason:
           type: ["string","null"]
         noPlan:

@@ -380,6 +380,7 @@ export interface Replies {
     evse?: string;
     secret?: string;
     inPlaceOf?: string;
+    onlineOnly?: boolean;
   };
   boot: {
     heartbeatMs: number;

@@ -65,7 +65,12 @@ public sealed class PullLimitTests : IDisposable
         };
         await using BridgeRig rig = new(_clock, _backend)
         {
-            Prepare = context => context.Pulls.Add(PullOf(ModuleIds.Locations)),
+            // The clock's jumps look like an outage, after which the node would pull again.
+            Prepare = context => context.Pulls.Add(PullOf(ModuleIds.Locations) with
+            {
+                BeginAsync = (_, ct) =>
+                    pages == 0 ? Task.CompletedTask : new TaskCompletionSource().Task.WaitAsync(ct),
+            }),
         };
         await rig.StartAsync(s_connection);
         await Eventually.UntilAsync(

@@ -33,21 +33,19 @@ public sealed class RepricedCdrTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _node.DisposeAsync();
 
     [Theory]
-    [InlineData("2.1.1", 30)]
-    [InlineData("2.2.1", 10)]
-    [InlineData("2.3.0", 10)]
-    public void The_periods_and_the_tariff_give_the_total(string version, int fixedPercentMax)
+    [InlineData("2.1.1")]
+    [InlineData("2.2.1")]
+    [InlineData("2.3.0")]
+    public void The_periods_and_the_tariff_give_the_total(string version)
     {
-        int fixedTotals = 0;
         for (int at = 0; at < Count; at++)
         {
             OwedCharge charge = at % 10 == 0 ? CreateNoShow() : CreateCharge();
             JsonNode tariff = Check(version, charge, charge.Cdr.Total)["tariffs"]![0]!;
-            fixedTotals += tariff.Text("id") == IdOf(charge) ? 0 : 1;
-        }
 
-        // A tariff that only states the total would pass the check above for every CDR.
-        Assert.InRange(fixedTotals, 0, Count * fixedPercentMax / 100);
+            // A tariff that only states the total would pass that check for every CDR.
+            Assert.True(tariff.Text("id") == IdOf(charge) || IsBeyondOcpi(version, charge));
+        }
     }
 
     [Theory]
@@ -91,6 +89,23 @@ public sealed class RepricedCdrTests : IAsyncLifetime
 
     private static string IdOf(OwedCharge charge) =>
         OutgoingIds.Of(Operator, $"tariff/{charge.Cdr.Tariff}");
+
+    private static bool IsBeyondOcpi(string version, OwedCharge charge)
+    {
+        if (charge.Tariff!.Ocpi is not { } tariff)
+        {
+            return false;
+        }
+
+        bool resumes = charge.Periods.SkipWhile(each => each.Activity != Activity.Parking)
+            .Any(each => each.Activity == Activity.Charging);
+        bool hasTimeStep = tariff.Elements.SelectMany(each => each.Components).Any(each =>
+            each is { Type: PriceDimension.Time or PriceDimension.ParkingTime, StepSize: > 1 });
+        bool needs221 = charge.IsNoShow || charge.Price!.Limit != MetLimit.None
+            || tariff.Elements.Any(each => each.Restrictions?.MaxPowerW is not null);
+        return (resumes && hasTimeStep) || (charge.IsNoShow && tariff.MinPrice is not null)
+            || (version == "2.1.1" && needs221);
+    }
 
     private JsonObject Check(string version, OwedCharge charge, Money owed)
     {
