@@ -38,6 +38,10 @@ persistence:
   storageClass: ""
   size: 20Gi
 
+# The Service behind the Ingress. Some controllers read their probe and timeout from its annotations.
+service:
+  annotations: {}
+
 # The Service for other companies' nodes (port 7400). With ingress.host, it exists only if you set
 # settings.advertise or another type.
 peerService:

@@ -4,6 +4,7 @@ kind: Service
 metadata:
   name: {{ include "tomada.name" . }}
   labels: {{- include "tomada.labels" (list . "node") | nindent 4 }}
+  annotations: {{ toJson ((.Values.service).annotations | default dict) }}
 spec:
   {{- if $host }}
   # The node needs its peers to become ready, and they connect through the Ingress.

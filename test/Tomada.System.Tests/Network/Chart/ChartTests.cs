@@ -20,6 +20,7 @@ public sealed class ChartTests
           publicOcpiFeed: true
           mqtt: { names: [mqtt.aratu.example] }
         ingress: { host: aratu.example }
+        service: { annotations: { cloud.google.com/backend-config: '{"default": "aratu"}' } }
         deviceService: { type: LoadBalancer }
         ocpp: { enabled: true }
         ocpi: { enabled: true }
