@@ -2,7 +2,7 @@
 
 results=$root/artifacts/test-results
 
-# Prints the number of cores, within a container's CPU quota. Beyond eight, memory becomes the limit.
+# Prints the number of cores, within a container's CPU quota, and at most eight.
 usable_cores() {
   local quota=max period=1 limits=("$(nproc)" 8)
   [ ! -r /sys/fs/cgroup/cpu.max ] || read -r quota period < /sys/fs/cgroup/cpu.max
@@ -10,7 +10,19 @@ usable_cores() {
   printf '%s\n' "${limits[@]}" | sort -n | head -1
 }
 
-slots=${TOMADA_JOBS:-$(usable_cores)}
+# Prints the limits of the memory in whole GB: a container's, if it has one, and the machine's.
+usable_gb() {
+  local kb bytes=max
+  kb=$(awk '$1 == "MemTotal:" { print $2 }' /proc/meminfo 2> /dev/null)
+  [ ! -r /sys/fs/cgroup/memory.max ] || read -r bytes < /sys/fs/cgroup/memory.max
+  [ "$bytes" = max ] || echo $((bytes / 1000000000))
+  [ -z "$kb" ] || echo $((kb * 1024 / 1000000000))
+}
+
+# Each slot runs up to two steps, which together need about 1 GB.
+usable_slots() { { usable_cores && usable_gb; } | sed 's/^0$/1/' | sort -n | head -1; }
+
+slots=${TOMADA_JOBS:-$(usable_slots)}
 declare -A running=() # The step of each process ID.
 
 is_among() { [[ " ${*:2} " == *" $1 "* ]]; }
