@@ -172,7 +172,8 @@ internal static class InvoiceChecks
         }
     }
 
-    /// <summary>Applies Peppol's rules NL-R-003, NL-R-005, DK-R-002 and DK-R-014.</summary>
+    /// <summary>Applies Peppol's rules NL-R-003, NL-R-005, DK-R-002, DK-R-014 and DK-R-017.
+    /// </summary>
     private static string? NeededRegister(Invoice invoice, InvoiceParty party)
     {
         if (!invoice.IsPeppol || party.Country != invoice.Seller.Country)
@@ -184,7 +185,7 @@ internal static class InvoiceChecks
         return (party.Country, party.Registration.Scheme) switch
         {
             ("NL", not ("0106" or "0190")) when hasLegalId => "KVK",
-            ("DK", not "0184") when party == invoice.Seller => "CVR",
+            ("DK", not "0184") when party == invoice.Seller || hasLegalId => "CVR",
             _ => null,
         };
     }

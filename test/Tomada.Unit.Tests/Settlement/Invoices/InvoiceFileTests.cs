@@ -178,6 +178,32 @@ public sealed class InvoiceFileTests
     }
 
     [Theory]
+    [InlineData("DK", "0088:7300010000001", false)]
+    [InlineData("DK", "0184:87654321", true)]
+    [InlineData("DK", null, true)]
+    [InlineData("DE", "0088:7300010000001", true)]
+    public async Task A_Danish_buyer_of_a_Danish_seller_has_no_registration_but_its_CVR_number(
+        string country, string? registration, bool isIssued)
+    {
+        using InvoicedCompany company = new("de-aaa");
+        company.Sell("de-bbb", 1_000, 25);
+        company.Change("de-aaa", each => each with
+        {
+            Country = "DK",
+            TaxId = "DK12345678",
+            Registration = "0184:12345678",
+        });
+        company.Change(
+            "de-bbb", each => each with { Country = country, Registration = registration });
+
+        InvoiceAnswer invoice = Assert.Single(await company.IssueAsync());
+
+        Assert.Equal(isIssued, invoice.IssuedOn is not null);
+        Assert.Equal(!isIssued, invoice.Problems.Any(each => each.Contains(
+            "needs the CVR number of de-bbb", StringComparison.Ordinal)));
+    }
+
+    [Theory]
     [InlineData("de-bbb", "DE 12345", null, null, "VAT ID of de-bbb, 'DE 12345'")]
     [InlineData("de-bbb", "BE 0123.456.748", null, null, "VAT ID")]
     [InlineData("br-bbb", "11.222.333/0001-82", null, null, "CNPJ of br-bbb")]
