@@ -50,7 +50,15 @@ public sealed record EmailAnswer(
 /// <param name="Data">Its content.</param>
 /// <param name="Text">The content as a message for Slack or Mattermost.</param>
 public sealed record Notification(
-    string Type, string Timestamp, NotificationData Data, string Text);
+    string Type, string Timestamp, NotificationData Data, string Text)
+{
+    /// <summary>A footer for chats. Without one, Mattermost rejects the field `type`.</summary>
+    public NotificationAttachment[] Attachments { get; } = [new("Sent by Tomada")];
+}
+
+/// <summary>An attachment of a message for Slack or Mattermost.</summary>
+/// <param name="Text">Its content.</param>
+public sealed record NotificationAttachment(string Text);
 
 /// <summary>The changes since the previous notification.</summary>
 /// <param name="Company">The ID of the node's company.</param>

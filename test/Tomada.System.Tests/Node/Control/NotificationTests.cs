@@ -260,6 +260,9 @@ public sealed class NotificationTests : IAsyncLifetime
         JsonNode shown = await node.CallAsync("GET /notifications");
         Assert.Equal(_receiver.Urls.Single(), (string?)shown["webhook"]!["origin"]);
         Assert.Equal("health.test", (string?)Assert.Single(_received).Body["type"]);
+
+        // Without an attachment, Mattermost rejects that type.
+        Assert.NotEmpty((string?)Assert.Single(_received).Body["attachments"]?[0]?["text"] ?? "");
         Assert.DoesNotMatch(
             "senha1|whsec_|private-path",
             string.Join(' ', [$"{shown}{failed}", .. node.Log.All, .. await node.AuditLogAsync()]));
