@@ -2513,6 +2513,8 @@ components:
           type: "string"
           pattern: "^[0-9a-f]{128}$"
           description: "64 bytes in lower-case hexadecimal"
+        mayStart:
+          type: ["boolean","null"]
       required: ["status","phase","since","validUntil"]
     meter:
       type: "object"

@@ -69,6 +69,9 @@ public sealed record EvseStateBody(
     [property: JsonConverter(typeof(SignatureConverter))] byte[]? Signature = null)
     : IDeviceBody<EvseStateBody>
 {
+    /// <summary>True if a driver may start although the status is OUTOFORDER.</summary>
+    public bool? MayStart { get; init; }
+
     public static JsonTypeInfo<EvseStateBody> Json => DeviceJson.Default.EvseStateBody;
 
     public static BodyRules<EvseStateBody> Rules { get; } = new BodyRules<EvseStateBody>()

@@ -33,6 +33,12 @@ public sealed record SocketReport(
 {
     /// <summary>Whether a reboot has cut off the session, which only waits for its stop.</summary>
     public bool IsSessionLost { get; init; }
+
+    /// <summary>
+    /// A fault of the whole charging station. It is shown and prevents reservations, but rejects no
+    /// driver, because many stations still charge with one.
+    /// </summary>
+    public string? Warning { get; init; }
 }
 
 /// <summary>Whose time it is at an EVSE, from the lead on.</summary>
@@ -42,7 +48,8 @@ public sealed record EvseTurn(LegId Leg, TimeWindow Window);
 
 /// <summary>What an EVSE shows.</summary>
 internal sealed record EvseView(
-    EvseStatus Status, TransactionPhase Phase, LegId? Reservation, string? Error);
+    EvseStatus Status, TransactionPhase Phase, LegId? Reservation, string? Error,
+    bool MayStart = false);
 
 /// <summary>
 /// The state of one EVSE on two axes, as OCPP 2.0.1 has them: what the connector shows, and where
@@ -101,7 +108,7 @@ internal sealed class EvseMachine
     public ReplyCode Hold(HoldCommand command, Timestamp now)
     {
         Sweep(now);
-        if (Fault is not null || IsOff)
+        if (ShownFault is not null || IsOff)
         {
             return ReplyCode.Unavailable;
         }
@@ -273,6 +280,8 @@ internal sealed class EvseMachine
 
     private string? Fault => _fault ?? _word.Fault;
 
+    private string? ShownFault => _fault ?? _word.Warning ?? _word.Fault;
+
     private bool IsOff => _isOff || _word.IsOff;
 
     private string? WhyOutOfService => Fault ?? (IsOff ? "the EVSE is switched off" : null);
@@ -305,14 +314,16 @@ internal sealed class EvseMachine
     public EvseView View(Timestamp now)
     {
         Reservation? turn = TurnAt(now);
-        ConnectorStatus connector = Fault is not null ? ConnectorStatus.Faulted
+        ConnectorStatus connector = ShownFault is not null ? ConnectorStatus.Faulted
             : _charging is not null || _hasWalkIn ? ConnectorStatus.Occupied
             : IsOff ? ConnectorStatus.Unavailable
             : turn is not null ? ConnectorStatus.Reserved
             : ConnectorStatus.Available;
         LegId? leg = connector == ConnectorStatus.Reserved ? turn!.Leg : _charging;
         TransactionPhase phase = _phase == TransactionPhase.Idle ? _word.Standing : Phase;
-        return new EvseView(StatusTable.Of(connector, phase), phase, leg, Fault);
+        return new EvseView(
+            StatusTable.Of(connector, phase), phase, leg, ShownFault,
+            MayStart: ShownFault is not null && WhyNotNow is null);
     }
 
     /// <summary>When the view changes by time alone.</summary>

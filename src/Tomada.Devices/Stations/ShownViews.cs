@@ -34,5 +34,8 @@ internal sealed record ShownView(EvseView View, Timestamp At)
 {
     /// <summary>As the company is told.</summary>
     public EvseStateBody Body(Timestamp validUntil) => new(
-        View.Status, View.Phase, At, validUntil, View.Reservation, View.Error);
+        View.Status, View.Phase, At, validUntil, View.Reservation, View.Error)
+    {
+        MayStart = View.MayStart ? true : null,
+    };
 }

@@ -37,6 +37,13 @@ public sealed record EvseShown(
     /// <summary>The station's description of a fault. It is only for the company's staff.</summary>
     internal string? Error { get; init; }
 
+    /// <inheritdoc cref="EvseStateBody.MayStart"/>
+    internal bool MayStart { get; init; }
+
+    /// <summary>The status that decides whether a driver may start.</summary>
+    internal EvseStatus StatusForStart =>
+        MayStart && Status == EvseStatus.OUTOFORDER ? EvseStatus.Available : Status;
+
     /// <summary>Whether nobody could charge there.</summary>
     internal bool IsOut => Status is EvseStatus.OUTOFORDER or EvseStatus.Inoperative;
 }

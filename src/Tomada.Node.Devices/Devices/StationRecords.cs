@@ -61,6 +61,7 @@ internal sealed class StationRecord(DeviceAddress address)
             StatusSource.Station, shown.Signature)
         {
             Error = shown.Error,
+            MayStart = shown.MayStart == true,
         };
     }
 }

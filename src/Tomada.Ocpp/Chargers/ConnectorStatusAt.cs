@@ -40,16 +40,21 @@ internal sealed record ConnectorStatusAt(
     public static SocketReport Combine(
         ConnectorStatusAt? station, IReadOnlyList<ConnectorStatusAt?> own, Func<int, bool> isInUse)
     {
-        ConnectorStatusAt? broken = station is { IsFaulted: true }
-            ? station
-            : FaultOf(own, isInUse);
+        ConnectorStatusAt? broken = FaultOf(own, isInUse);
         bool isOff = station?.State == ConnectorState.Unavailable
             || own.All(each => each?.State is ConnectorState.Unavailable or ConnectorState.Faulted);
-        return new SocketReport(
-            broken is null ? null : broken.Error is { Length: > 0 } error ? error : "Faulted",
-            isOff && broken is null,
-            own.Max(PhaseOf));
+        return new SocketReport(DescribeFault(broken), isOff && broken is null, own.Max(PhaseOf))
+        {
+            Warning = DescribeFault(station),
+        };
     }
+
+    private static string? DescribeFault(ConnectorStatusAt? status) => status switch
+    {
+        not { IsFaulted: true } => null,
+        { Error.Length: > 0 } => status.Error,
+        _ => "Faulted",
+    };
 
     /// <summary>An EVSE is faulted if all its connectors are, or the one in use is.</summary>
     private static ConnectorStatusAt? FaultOf(

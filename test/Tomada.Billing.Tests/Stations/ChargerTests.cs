@@ -1,8 +1,11 @@
 using System.Text.Json.Nodes;
 using Tomada.Billing.Tests.Driving;
+using Tomada.Billing.Tests.Truth;
 using Tomada.Billing.Tests.World;
 using Tomada.Charging;
 using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Roaming;
 using Tomada.Ocpp;
 using Tomada.Primitives;
 
@@ -47,6 +50,57 @@ public sealed class ChargerTests
         await world.SendAsync(world.Messages.Stop(world.Transaction));
 
         Assert.Equal(TimeUse.Unbilled, (await world.WaitForEndAsync()).Last.Time);
+    }
+
+    [Theory]
+    [InlineData("Available", true)]
+    [InlineData("Preparing", true)]
+    [InlineData("Faulted", false)]
+    [InlineData("Unavailable", false)]
+    public async Task At_a_faulted_station_the_connector_decides_about_a_card(
+        string connector, bool charges)
+    {
+        await using ChargerWorld world = await OpenFaultedAsync(connector);
+
+        JsonNode? tapped =
+            await world.CallAsync(world.Messages.Authorize(world.Transaction.Car.Card));
+        Assert.Equal(
+            charges ? ("Accepted", "Accepted") : ("Blocked", "Invalid"),
+            ((string?)PostMessages.InfoOf(tapped)!["status"], await world.StartAsync()));
+        await world.PassAsync(TimeSpan.FromSeconds(30));
+        Assert.Equal(
+            !charges, world.Received.Exists(each => each.Action == "RemoteStopTransaction"));
+    }
+
+    [Fact]
+    public async Task A_session_at_a_faulted_station_is_billed()
+    {
+        await using ChargerWorld world = await OpenFaultedAsync("Preparing");
+        Assert.Equal("Accepted", await world.StartAsync());
+        await world.PassAsync(TimeSpan.FromMinutes(1));
+        world.Transaction.Car.Wh = 300;
+        await world.SendAsync(world.Messages.Stop(world.Transaction));
+        await world.PassAsync(TimeSpan.FromSeconds(30));
+
+        Bill bill = Assert.Single(world.Network.ReadBills(_ => null));
+        Assert.Equal((300, null), (bill.Wh, bill.Review));
+        Assert.True(bill.Cents > 0);
+    }
+
+    [Theory]
+    [InlineData("Available", true)]
+    [InlineData("Faulted", false)]
+    public async Task At_a_faulted_station_the_connector_decides_about_a_remote_start(
+        string connector, bool starts)
+    {
+        await using ChargerWorld world = await OpenFaultedAsync(connector);
+
+        (OrderResult result, _) = await world.Network.Time.RunAsync(
+            world.Network.HomeOf(1).Emsp.StartAsync(
+                new("1", "1", SimulatedNetwork.EvseOf(1), null, null, false), null,
+                TestContext.Current.CancellationToken));
+
+        Assert.Equal(starts ? ReplyCode.Ok : ReplyCode.Unavailable, result.Code);
     }
 
     [Theory]
@@ -114,5 +168,19 @@ public sealed class ChargerTests
         await world.Network.Time.RunUntilAsync(() => world.Received.Exists(each =>
             each.Action is "RemoteStopTransaction" or "RequestStopTransaction"
             && JsonNode.DeepEquals(each.Payload["transactionId"], world.Transaction.Id)));
+    }
+
+    /// <summary>Also asserts that the fault is published, so that nobody can reserve.</summary>
+    private static async Task<ChargerWorld> OpenFaultedAsync(string connector)
+    {
+        ChargerWorld world = new("ocpp1.6");
+        await world.OpenAsync();
+        await world.CallAsync(world.Messages.Status(0, "Faulted"));
+        await world.CallAsync(world.Messages.Status(1, connector));
+        await world.PassAsync(TimeSpan.FromMinutes(1));
+        Assert.Equal(
+            Availability.OutOfOrder,
+            world.Network.Ledger.State.Evses[SimulatedNetwork.EvseOf(1)].Availability);
+        return world;
     }
 }

@@ -170,7 +170,7 @@
     {connector}
     leg={offer?.leg}
     quote={offer?.leg ? undefined : offer?.quote}
-    disabled={!isReady || status === 'OUTOFORDER' || status === 'INOPERATIVE'}
+    disabled={!isReady || status === 'INOPERATIVE'}
     {replied}
   />
   {#if hasFailed && !offer?.leg}

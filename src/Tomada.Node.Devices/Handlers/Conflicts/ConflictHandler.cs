@@ -98,8 +98,8 @@ internal sealed class ConflictHandler(
     public Reply Decide(MessageId id, EvseId evse, LegId? held = null)
     {
         AdmissionResult result = AdHocPolicy.Decide(
-            ledger.State(), evse, stations.Shown(evse).Status, Capabilities.Station, ledger.Now(),
-            held);
+            ledger.State(), evse, stations.Shown(evse).StatusForStart, Capabilities.Station,
+            ledger.Now(), held);
         return result.Why is { } why
             ? Reply.Refused(id, result.Code, why)
             : Reply.Done(id, new StartReply(result.LeaveBy, result.Next));

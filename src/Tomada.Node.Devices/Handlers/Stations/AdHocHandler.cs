@@ -244,7 +244,7 @@ internal sealed class AdHocHandler : ICpoStations
 
         if (command.Secret is not null)
         {
-            return _stations.Shown(command.Evse).Status == EvseStatus.OUTOFORDER
+            return _stations.Shown(command.Evse).StatusForStart == EvseStatus.OUTOFORDER
                 ? OrderResult.OutOfOrder
                 : OrderResult.Done;
         }
