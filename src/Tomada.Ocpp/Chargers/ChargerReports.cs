@@ -75,6 +75,9 @@ internal sealed record StopReport(
     /// <summary>Whether its reason is Other, which can mean a full car or a fault.</summary>
     public bool IsUnexplained { get; init; }
 
+    /// <summary>Whether its reason is a power loss or a reboot.</summary>
+    public bool IsPowerCut { get; init; }
+
     /// <summary>The idTag that stopped it, in OCPP 1.6.</summary>
     [JsonIgnore]
     public string? Tag { get; init; }

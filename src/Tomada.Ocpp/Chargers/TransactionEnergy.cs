@@ -47,7 +47,8 @@ internal sealed class TransactionEnergy(ChargerParts parts)
         MeterResult result = transaction is { IsHalted: true, Latest: { } last }
             && stop?.Register is null
             ? MeterOf(transaction).Finish(last.At - shift, null, null)
-            : MeterOf(transaction).Finish(at - shift, said, stop?.Register);
+            : MeterOf(transaction).Finish(
+                at - shift, said, stop?.Register, stop?.IsPowerCut == true);
         Log(transaction, result.Notes);
         return new TransactionEnd(at, result.EnergyWh, stop?.IsFault ?? !transaction.IsHalted)
         {

@@ -127,7 +127,11 @@ internal sealed record TransactionMeter(
     /// <param name="at">When energy stopped flowing, by the gateway's clock.</param>
     /// <param name="stationAt">The same by the station's clock, uncorrected.</param>
     /// <param name="register">meterStop. If null, the Transaction.End reading is used.</param>
-    public MeterResult Finish(DateTimeOffset at, DateTimeOffset? stationAt, RegisterValue? register)
+    /// <param name="isPowerCut">Whether the stop names a power loss or a reboot as its reason.
+    /// </param>
+    public MeterResult Finish(
+        DateTimeOffset at, DateTimeOffset? stationAt, RegisterValue? register,
+        bool isPowerCut = false)
     {
         DateTimeOffset until = ((DateTimeOffset[])
             [at, TimeOf(at, stationAt), StartedAt, .. Recent.Select(each => each.At)]).Max();
@@ -141,7 +145,32 @@ internal sealed record TransactionMeter(
             return better with { Notes = better.Notes.Add(note) };
         }
 
-        return result;
+        return FinishWithoutSavedValue(until, stopWh, isPowerCut, result) ?? result;
+    }
+
+    /// <summary>
+    /// Ends at the last reading before a power cut if the final value is below it. Stations save
+    /// their register only now and then, so that value neither refutes energy nor adds any.
+    /// </summary>
+    /// <returns>Null if no power cut explains the final value.</returns>
+    private MeterResult? FinishWithoutSavedValue(
+        DateTimeOffset until, decimal? stopWh, bool isPowerCut, MeterResult withValue)
+    {
+        // The newest readings can have that value too, as those of the stop message do.
+        decimal? finalWh = stopWh > 0 || Recent.IsEmpty ? stopWh : Recent[^1].Wh;
+        int repeats = Recent.Reverse().TakeWhile(each => each.Wh == finalWh).Count();
+        TransactionMeter before = this with { Recent = Recent[..^repeats] };
+        RegisterTrail trail = Walk(before.Recent, Bounds());
+        if (trail.Current is not { } run || !(finalWh < run.Last.Wh)
+            || trail.Aside?.HasRisen() == true)
+        {
+            return null;
+        }
+
+        // A transaction that has outlasted a reboot can have counted on from zero.
+        bool isNewCount = finalWh < run.First.Wh && withValue.Doubt is null;
+        bool hasRebooted = Bounds().HasRebooted(run.Last.At, Reboots.Append(until).Max());
+        return isPowerCut || (hasRebooted && !isNewCount) ? before.FinishAt(until, null) : null;
     }
 
     private MeterResult FinishAt(DateTimeOffset until, decimal? stopWh)

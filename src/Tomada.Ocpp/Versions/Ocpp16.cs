@@ -107,6 +107,7 @@ internal sealed class Ocpp16 : Ocpp16Orders
         {
             HasLeft = said.Text("reason") == "EVDisconnected",
             IsUnexplained = said.Text("reason") == "Other",
+            IsPowerCut = IsPowerCut(said.Text("reason")),
             Tag = said.Text("idTag"),
         });
 
@@ -118,8 +119,10 @@ internal sealed class Ocpp16 : Ocpp16Orders
     }
 
     /// <summary>Other is no fault, because stations also send it for a full car.</summary>
-    private static bool IsFault(string? reason) =>
-        reason is "EmergencyStop" or "PowerLoss" or "Reboot" or "HardReset" or "SoftReset";
+    private static bool IsFault(string? reason) => reason == "EmergencyStop" || IsPowerCut(reason);
+
+    private static bool IsPowerCut(string? reason) =>
+        reason is "PowerLoss" or "Reboot" or "HardReset" or "SoftReset";
 
     private static JsonObject Write(TagAnswer answer, string no, DateTimeOffset now)
     {

@@ -129,14 +129,18 @@ internal sealed class Ocpp201 : Ocpp201Orders
         return new StopReport(ended.Name, last?.Register, ended.At, isFault, ended.Readings)
         {
             IsUnexplained = reason == "Other",
+            IsPowerCut = IsPowerCut(reason),
             HasLeft = reason == "EVDisconnected" || ended.ChargingState == "Idle"
                 || ended.Trigger is "EVDeparted" or "EVCommunicationLost",
             IsOffline = ended.IsOffline,
         };
     }
 
-    private static bool IsFault(string? reason) => reason is "EmergencyStop" or "PowerLoss"
-        or "Reboot" or "ImmediateReset" or "GroundFault" or "OvercurrentFault" or "PowerQuality";
+    private static bool IsFault(string? reason) => IsPowerCut(reason)
+        || reason is "EmergencyStop" or "GroundFault" or "OvercurrentFault" or "PowerQuality";
+
+    private static bool IsPowerCut(string? reason) =>
+        reason is "PowerLoss" or "Reboot" or "ImmediateReset";
 
     private static ConnectorState? StateOf(string? status) => status?.ToUpperInvariant() switch
     {

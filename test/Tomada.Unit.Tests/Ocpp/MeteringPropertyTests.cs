@@ -88,6 +88,21 @@ public sealed class MeteringPropertyTests
         }, iter: Iterations);
 
     [Fact]
+    public void A_saved_value_after_a_reboot_leaves_the_last_reading() => Gen.Select(
+        s_charges, Gen.Int[0, 49], Gen.Int[0, 2])
+        .Where((charge, saved, repeats) => charge.Flowed.Length - 2 - repeats is > 0 and int last
+            && saved < last && charge.Flowed[saved] < charge.Flowed[last])
+        .Sample((charge, saved, repeats) =>
+        {
+            // The station may also send the saved value in readings before its stop.
+            int last = charge.Flowed.Length - 2 - repeats;
+            MeterResult result = charge.Run(
+                i => charge.Register(i > last ? saved : i), charge.Register(saved),
+                rebootAfter: last);
+            Assert.Equal((charge.Flowed[last], null), (result.EnergyWh, result.Doubt));
+        }, iter: Iterations);
+
+    [Fact]
     public void A_wrong_start_or_stop_is_exact_or_in_doubt() => Gen.Select(
         s_charges.Where(each => each.BaseWh > 10_000_000), Gen.Bool,
         Gen.OneOf(Fault.NoValue, Fault.Huge, Fault.Kwh))

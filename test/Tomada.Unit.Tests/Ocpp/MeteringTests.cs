@@ -35,6 +35,13 @@ public sealed class MeteringTests
     [InlineData("0 100 boot 0 250", 350)]
     [InlineData("0 100 boot 40 250", 350)]
     [InlineData("9000 9300 0 200 400 boot 100 200", 900)]
+    [InlineData("9000 9400 9800 boot 9500", 800)] // The stop has a value that was saved earlier.
+    [InlineData("9000 9400 9800 boot 9000", 800)]
+    [InlineData("9000 9400 9800 boot 8000", 800)]
+    [InlineData("9000 9400 9800 boot 9500 9500", 800)]
+    [InlineData("0 400 800 1200 boot 400", 1_200)] // It also fits a count from zero.
+    [InlineData("0 400 800 1200 boot 400 400", 1_200)]
+    [InlineData("0 400 800 1200 boot 400 0", 1_200)]
     [InlineData("9000 9100 9200 0", 200)] // The stop has no value.
     [InlineData("9000 9100 9200 -", 200)]
     [InlineData("- 9100 9200 9300", 200)]
@@ -53,6 +60,7 @@ public sealed class MeteringTests
     [InlineData("830 830100 830200 830300", 200, 829_470)]
     [InlineData("9000 9100 150", 100, 250)]
     [InlineData("9000 9900 9200", 900, 200)]
+    [InlineData("9000 boot 9900 9200", 900, 200)] // The reboot does not explain the fall.
     [InlineData("- 9100 9900 9200", 800, 100)]
     [InlineData("0 100 0 50 250", 250, 350)]
     [InlineData("0 100 10 40 80", 100, 180)]
