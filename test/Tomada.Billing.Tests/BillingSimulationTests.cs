@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Tomada.Billing.Tests.Driving;
 using Tomada.Billing.Tests.Stories;
 using Tomada.Billing.Tests.Truth;
+using Tomada.Testing.Driver;
 
 namespace Tomada.Billing.Tests;
 
@@ -42,6 +43,22 @@ public sealed class BillingSimulationTests
         Assert.All(bills, each => Assert.True(each is { Review: null, Cents: >= 0 }, $"{each}"));
         Assert.Equal(wh, bills[0].Wh);
         Assert.InRange(bills[0].Cents!.Value, seconds - 2, seconds + 1);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public async Task A_boot_at_every_reconnection_does_not_change_the_parking_time(int seed)
+    {
+        string steps = StationScripts.WithShortGaps(new Dice(seed));
+        Bill plain = Assert.Single(await Task.Run(() => ScriptedStation.PlayAsync(
+            steps.Replace(", boot", "", StringComparison.Ordinal))));
+        Bill booted = Assert.Single(await Task.Run(() => ScriptedStation.PlayAsync(steps)));
+
+        Assert.True(plain.Cents > 0, steps);
+        Assert.InRange(booted.Cents!.Value, plain.Cents.Value - 2, plain.Cents.Value + 2);
     }
 
     [Theory]

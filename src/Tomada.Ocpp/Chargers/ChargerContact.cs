@@ -49,6 +49,18 @@ internal sealed class ChargerContact(TimeProvider wall)
         Volatile.Write(ref _connectedAt, now.UtcTicks);
     }
 
+    /// <summary>
+    /// Records a boot. Some stations announce one on every new connection, so the gap before that
+    /// counts like any other. A later boot is an outage of unknown length.
+    /// </summary>
+    public void Booted()
+    {
+        if (!MayBeReplaying(OcppLimits.ShortGapMax))
+        {
+            Volatile.Write(ref _steadySince, wall.GetUtcNow().UtcTicks);
+        }
+    }
+
     public void Closed() => Volatile.Write(ref _closedAt, wall.GetUtcNow().UtcTicks);
 
     public void Heard() => Volatile.Write(ref _heardAt, wall.GetUtcNow().UtcTicks);

@@ -18,7 +18,12 @@ internal sealed class ParkingWatch(
         foreach (OcppTransaction each in store.Active.Where(each => each.MayBeParked))
         {
             ConnectorStatusAt? status = connectors.FreshStatusOf(each);
-            if (each.ParkedUntil is { } known)
+            if (parts.Contact.SteadySince > (each.ParkedUntil ?? each.HeardAt))
+            {
+                // Nobody knows what happened at the connector during a long outage.
+                flow.Leave(each, each.ParkedUntil);
+            }
+            else if (each.ParkedUntil is { } known)
             {
                 Continue(each, known, status);
             }

@@ -73,6 +73,7 @@ internal sealed class TransactionHandler
     /// <summary>Ends the running transactions, unless the charging station continues.</summary>
     public void Rebooted() => Locked(() =>
     {
+        _parts.Contact.Booted();
         _clock.Rebooted();
         _watch.Rebooted();
     });
@@ -405,12 +406,20 @@ internal sealed class TransactionHandler
 
     private bool SuggestsFault(OcppTransaction transaction, TransactionEnd end) =>
         end.FlowedWh < Ledger.LedgerLimits.FailedAttemptWh
-        || transaction.Meter?.Reboots.Length > 0
+        || (transaction.Meter?.Reboots is [.., var boot] && !HasContinued(transaction, boot))
         || _connectors.Recent
             .Where(each => each.HeardAt >= transaction.StartedAt)
             .Select(each => each.Report)
             .Where(each => each.Connector == 0 || each.Connector == transaction.Connector)
             .Any(each => each.HasErrorCode || each.State == ConnectorState.Faulted);
+
+    /// <summary>Returns whether a status shows that a transaction has outlasted a boot.</summary>
+    private bool HasContinued(OcppTransaction transaction, DateTimeOffset boot) =>
+        _connectors.Recent.Any(each => each.HeardAt >= boot
+            && !(each.Report.At < boot - OcppLimits.ClockSlack)
+            && each.Report.Connector == transaction.Connector
+            && each.Report.State is ConnectorState.Charging or ConnectorState.SuspendedEV
+                or ConnectorState.SuspendedEVSE);
 
     /// <summary>
     /// A failed attempt does not park, so that the driver can try again at once. Neither does a

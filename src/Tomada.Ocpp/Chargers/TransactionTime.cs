@@ -232,10 +232,12 @@ internal sealed class TransactionTime(
             ?? false;
 
         PowerOffer least = IsUnseen(open, from.At) ? PowerOffer.Unsure : PowerOffer.Offered;
+        bool isWatched = least == PowerOffer.Offered && parts.Contact.SteadySince <= from.At;
+        bool isUncertain = isFault || (isCut && !isWatched) || open.UncertainUntil > from.At;
         MeterSettings meter = open.Meter?.Settings ?? new(open.Connector, int.MaxValue);
-        return (open.Power ?? PowerHistory.Empty).Split(
+        ImmutableArray<LateReading> readings = (open.Power ?? PowerHistory.Empty).Split(
             from, to,
-            isFault || isCut || open.UncertainUntil > from.At ? PowerOffer.Withheld : least,
+            isUncertain ? PowerOffer.Withheld : least,
             (long)meter.PowerMaxW * meter.ClockFactor,
             open.HasState,
             connectors.Recent
@@ -244,6 +246,11 @@ internal sealed class TransactionTime(
                     && each.Report.State == ConnectorState.SuspendedEV)
                 .Min(each => (DateTimeOffset?)ClockOf(open).TimeOf(each.Report.At, each.HeardAt)),
             stepWh);
+
+        // A boot after a short gap may have interrupted charging, but a parked car has stayed.
+        return isCut
+            ? [.. readings.Select(each => each with { Time = each.Time ?? TimeUse.Unbilled })]
+            : readings;
     }
 
     /// <summary>Returns whether the station has booted since a transaction's newest reading.

@@ -22,12 +22,6 @@ internal sealed class TransactionWatch(
         {
             store.Save(flow.Energy.Rebooted(each));
         }
-
-        // Nobody knows what happened at the connector while the power was off.
-        foreach (OcppTransaction each in store.Active.Where(each => each.MayBeParked))
-        {
-            flow.Leave(each, each.ParkedUntil);
-        }
     }
 
     /// <summary>Checks every unfinished transaction.</summary>
