@@ -160,8 +160,12 @@ internal sealed class OutsideAccounts(
         }
 
         await emsp.Bills.WriteAsync(
-            rows => rows.Outside.Save(rows.Outside.ListDebts().First(x => KeyOf(x) == KeyOf(debt))
-                with { ByHand = amount.Amount, ByHandAt = ledger.WallNow() }),
+            rows =>
+            {
+                OutsideDebt stored = rows.Outside.ListDebts().First(x => KeyOf(x) == KeyOf(debt));
+                return rows.Outside.Save(
+                    stored with { ByHand = amount.Amount, ByHandAt = ledger.WallNow() });
+            },
             ct);
         await bank.RunAsync(_ => true, CancellationToken.None);
     }
