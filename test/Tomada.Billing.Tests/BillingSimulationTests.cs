@@ -45,6 +45,16 @@ public sealed class BillingSimulationTests
         Assert.InRange(bills[0].Cents!.Value, seconds - 2, seconds + 1);
     }
 
+    [Fact]
+    public async Task The_stop_before_an_orderly_reset_can_refute_the_last_reading()
+    {
+        Bill[] bills = await Task.Run(() => ScriptedStation.PlayAsync(
+            "Preparing, start, Charging, wait 30, read 200, wait 30, read 400, "
+            + "stop SoftReset -300, Available"));
+
+        Assert.Contains("in doubt", Assert.Single(bills).Review, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

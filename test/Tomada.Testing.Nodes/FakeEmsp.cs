@@ -39,6 +39,8 @@ internal sealed class FakeEmsp(LocalLedger ledger) : IPeerCalls, ICards
 
     public int TemporaryRejections { get; set; }
 
+    public string TemporaryReason { get; set; } = "later";
+
     /// <summary>How many of the next calls get no response.</summary>
     public int LostCalls { get; set; }
 
@@ -103,7 +105,7 @@ internal sealed class FakeEmsp(LocalLedger ledger) : IPeerCalls, ICards
             AuthorizeCall { IsAdHoc: not true } when DueLeg is not null =>
                 new AuthorizeResult(null, DueLeg, null),
             AuthorizeCall when TemporaryRejections-- > 0 =>
-                new AuthorizeResult(null, null, "later") { IsTemporary = true },
+                new AuthorizeResult(null, null, TemporaryReason) { IsTemporary = true },
             AuthorizeCall when Rejects is not null => new AuthorizeResult(null, null, Rejects),
             AuthorizeCall asked =>
                 new AuthorizeResult(Issue(to, asked.Authorization, asked.StartedAt), null, null),

@@ -51,9 +51,10 @@ internal sealed class ChargerPower(
     private long? _repeatedAt;
     private long? _failedAt;
     private int _boots;
+    private volatile int _connections;
+    private volatile int _acceptedConnection;
     private int _isSending;
     private volatile bool _hasAskedForAmperes;
-    private volatile bool _hasReconnected;
 
     public string Charger => parts.Config.Id;
 
@@ -68,7 +69,7 @@ internal sealed class ChargerPower(
     /// of its old profiles, so that the other stations do not lose their power for those seconds.
     /// </summary>
     public bool IsCounted => HasProfile || (parts.Profile.Seen.HasConnected
-        && (!parts.Profile.Has(Leftover.Profiles)
+        && (!parts.IsConnected || !parts.Profile.Has(Leftover.Profiles)
             || parts.Config.Evses.Any(each => standby(each) != PowerStandby.NoCar)));
 
     private bool IsControllable
@@ -99,7 +100,8 @@ internal sealed class ChargerPower(
         long stepW = (state.IsAmperes == true ? WattsPerAmpere(voltageV) : StepW) * count;
         long carW = AcCurrentMinA * GridAmpereW(voltageV);
         long MinW(int cars) => ((carW * cars) + stepW - 1) / stepW * stepW;
-        bool isConfirmed = state.IsConfirmed && !_hasReconnected && !MayChangeUnit(limit);
+        bool isConfirmed =
+            state.IsConfirmed && _acceptedConnection == _connections && !MayChangeUnit(limit);
 
         // Otherwise, a car can use its whole limit with less than the share.
         bool showsNeed = count == 1 && !(Phases == 0 && state.IsAmperes == true);
@@ -195,7 +197,8 @@ internal sealed class ChargerPower(
     {
         lock (_gate)
         {
-            (_failedAt, _hasReconnected) = (null, true);
+            _failedAt = null;
+            _connections++;
         }
     }
 
@@ -331,7 +334,7 @@ internal sealed class ChargerPower(
         long unitW = (isAmperes ? WattsPerAmpere(voltageV) : 1) * CountOf(isPerEvse);
         long sentW = limitW - (limitW % unitW);
         PowerState before;
-        int boots;
+        int boots, connection;
         lock (_gate)
         {
             if (parts.Stopping.IsCancellationRequested)
@@ -340,7 +343,7 @@ internal sealed class ChargerPower(
             }
 
             // Stored first: if the response is lost, the station may have either limit.
-            (before, boots, _hasReconnected) = (_state, _boots, false);
+            (before, boots, connection) = (_state, _boots, _connections);
             Save(before with
             {
                 HeldW = before.HeldW is { } heldW ? Math.Max(heldW, sentW) : null,
@@ -358,6 +361,7 @@ internal sealed class ChargerPower(
         {
             if (boots == _boots && end.Status is not null)
             {
+                _acceptedConnection = end.IsAccepted ? connection : _acceptedConnection;
                 Save(end.IsAccepted
                     ? new PowerState(sentW, true, true, isAmperes, IsPerEvse: isPerEvse)
                     : before);

@@ -93,7 +93,7 @@ internal static class PowerAllocator
 
         // Some stations end a transaction that starts without power. But more than one such minimum
         // would cost the cars too much of the power that they are seen to use.
-        Serve([.. empty.Take(1)], users, shares, FitsMeasured, each => each.MinW);
+        Serve([.. empty.Order().Take(1)], users, shares, FitsMeasured, each => each.MinW);
         if (charging.Any(at => users[at].NeedW > shares[at]))
         {
             Raise(charging, NeededW);

@@ -119,10 +119,10 @@ internal sealed class Ocpp16 : Ocpp16Orders
     }
 
     /// <summary>Other is no fault, because stations also send it for a full car.</summary>
-    private static bool IsFault(string? reason) => reason == "EmergencyStop" || IsPowerCut(reason);
+    private static bool IsFault(string? reason) =>
+        reason is "EmergencyStop" or "HardReset" or "SoftReset" || IsPowerCut(reason);
 
-    private static bool IsPowerCut(string? reason) =>
-        reason is "PowerLoss" or "Reboot" or "HardReset" or "SoftReset";
+    private static bool IsPowerCut(string? reason) => reason is "PowerLoss" or "Reboot";
 
     private static JsonObject Write(TagAnswer answer, string no, DateTimeOffset now)
     {

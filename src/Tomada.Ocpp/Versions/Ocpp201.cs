@@ -137,10 +137,10 @@ internal sealed class Ocpp201 : Ocpp201Orders
     }
 
     private static bool IsFault(string? reason) => IsPowerCut(reason)
-        || reason is "EmergencyStop" or "GroundFault" or "OvercurrentFault" or "PowerQuality";
+        || reason is "EmergencyStop" or "ImmediateReset" or "GroundFault" or "OvercurrentFault"
+            or "PowerQuality";
 
-    private static bool IsPowerCut(string? reason) =>
-        reason is "PowerLoss" or "Reboot" or "ImmediateReset";
+    private static bool IsPowerCut(string? reason) => reason is "PowerLoss" or "Reboot";
 
     private static ConnectorState? StateOf(string? status) => status?.ToUpperInvariant() switch
     {

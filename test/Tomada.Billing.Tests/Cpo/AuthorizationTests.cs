@@ -85,6 +85,19 @@ public sealed class AuthorizationTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_running_session_is_not_stopped_while_its_emsp_decides()
+    {
+        Emsp.Cards[CpoWorld.Card] = new(CpoWorld.Home, "alias", true, Whitelist.Never, true);
+        (Emsp.TemporaryRejections, Emsp.TemporaryReason) = (1, CardReaders.StillDeciding);
+        ReportRequest report = _world.Begin(null);
+
+        Assert.Equal("undecided", (await _world.TapAsync(startedAt: report.StartedAt)).Result);
+        CardVerdict repeated = await _world.TapAsync(startedAt: report.StartedAt);
+        report = report with { Authorization = repeated.Reply!.Authorization };
+        Assert.Null((await _world.SendAsync(report)).Stop);
+    }
+
+    [Fact]
     public async Task A_station_that_guesses_cards_is_paused_for_all_cards()
     {
         for (int i = 0; i <= CpoLimits.UnknownCardsBurst; i++)

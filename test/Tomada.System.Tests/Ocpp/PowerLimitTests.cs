@@ -108,6 +108,33 @@ public class PowerLimitTests
     }
 
     [Fact]
+    public async Task A_limit_that_is_rejected_after_a_reconnection_is_sent_again()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(patience: Quick);
+        string location = $"{world.Ledger.State.Evses[GatewayWorld.Evse].Published.Location}";
+        await LocationPower.SetAsync(world.Folder, new(location, 10_000), world.Ledger.State, Ct);
+        await using SpokenCharger first = await SpokenCharger.ConnectAsync(world, "ocpp1.6");
+        await first.BootAsync();
+        await SharesAsync(world, 10_000);
+
+        string status = "Rejected";
+        await using SpokenCharger back =
+            await SpokenCharger.ConnectAsync(world, "ocpp1.6", (_, _) => Status(status));
+        await back.ShowAsync("Available");
+        await Eventually.UntilAsync(() => PowerState.Read(world.ChargerFolder).Error is not null);
+
+        status = "Accepted";
+        await Eventually.UntilAsync(
+            async () =>
+            {
+                await back.ShowAsync("Available");
+                world.Wall.Skip(TimeSpan.FromSeconds(1));
+                return PowerState.Read(world.ChargerFolder);
+            },
+            state => state.Error is null);
+    }
+
+    [Fact]
     public async Task A_single_phase_station_gets_the_amperes_of_one_phase()
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync(patience: Quick);
@@ -220,8 +247,8 @@ public class PowerLimitTests
         await SharesAsync(world, 30_000, 30_000);
     }
 
-    private static Task DrawAsync(GatewayWorld world, SpokenCharger charger, int watts) =>
-        charger.Line.CallAsync("MeterValues", $$"""
+    private static Task<JsonObject> DrawAsync(GatewayWorld world, SpokenCharger at, int watts) =>
+        at.Line.CallAsync("MeterValues", $$"""
             {"connectorId":1,"meterValue":[{"timestamp":"{{world.Now}}",
              "sampledValue":[{"value":"{{watts}}","measurand":"Power.Active.Import"}]}]}
             """);

@@ -8150,7 +8150,7 @@ export interface components {
              * @description The most that it can draw now, in W.
              */
             allowedW: number;
-            /** @description False if it has not accepted a limit, and counts at full power. */
+            /** @description False if it has not accepted a limit. It then counts at full power from its first connection. */
             isLimited: boolean;
             /** @description Whether it is connected to the gateway now. */
             isConnected: boolean;
@@ -8161,6 +8161,8 @@ export interface components {
              * @description The most that it has drawn, in W, while it ignores its limit.
              */
             measuredW?: number;
+            /** @description True if a car is connected, and the station has no power. */
+            isWaiting?: boolean;
         };
         /** @description Derives a price from the list price. All prices are without tax, in millionths of the currency's unit, and 10,000 basis points are the list amount. */
         PriceRule: {

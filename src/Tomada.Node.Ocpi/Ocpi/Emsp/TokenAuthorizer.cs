@@ -62,14 +62,16 @@ internal sealed class TokenAuthorizer(
             return CardReaders.StillDeciding;
         }
 
-        if (reasons.Contains(CardReaders.NoDecision))
+        // A rejection comes from the card's own eMSP, so another partner's failure is irrelevant.
+        string? rejection = reasons.Find(each => each is not (null or CardReaders.NoDecision));
+        if (rejection is null && reasons.Contains(CardReaders.NoDecision))
         {
             Array.ForEach(questions, _requests.Pause);
             return CardReaders.NoDecision;
         }
 
         Array.ForEach(questions, each => _requests.Finish(each));
-        return reasons.Find(each => each is not null);
+        return rejection == VoucherIssuer.CardInvalid ? CardReaders.BlockedCard : rejection;
     }
 
     /// <inheritdoc cref="AskBackend"/>

@@ -35,7 +35,7 @@ internal sealed class OutsideCards(CompanyId self, CardAliases aliases)
     /// <summary>Finds the oldest token with an ID, and prefers one that can charge.</summary>
     public ListedCard? Find(SqliteConnection db, string id) => db.Select(
         """
-        SELECT t.number, is_valid, whitelist, connection, party, updated_at
+        SELECT t.number, is_valid, whitelist, connection, party, updated_at, contract
         FROM tokens t CROSS JOIN token_sources s ON s.number = source
         WHERE outside_id = ?1 AND misses < ?2 ORDER BY t.number
         """,
@@ -45,8 +45,13 @@ internal sealed class OutsideCards(CompanyId self, CardAliases aliases)
                 WhitelistOf(row.GetInt32(2)), IsListFresh: false, IsOutside: true),
             Connection: row.GetString(3),
             Party: row.GetString(4),
-            UpdatedAt: row.GetInt64(5)),
+            UpdatedAt: row.GetInt64(5),
+            Contract: row.GetString(6)),
         id, CardLimits.TokenMissesMax)
+
+        // A hub can name another party for a contract. Only the newer token then gets its blocks.
+        .GroupBy(each => (each.Connection, each.Contract))
+        .Select(same => same.OrderBy(each => each.UpdatedAt).Last())
         .GroupBy(each => (each.Party, IsOn: IsAccepted(each.Connection, each.Party)))
 
         // A party can send one token through a hub and directly. The newer version counts.

@@ -232,9 +232,10 @@ internal sealed class CardAuthorizer(
     private CardVerdict? Reject(
         ListedCard card, Grant grant, Timestamp? startedAt, AuthorizeResult result)
     {
-        // An outside card has no offline terms, so its station keeps asking for the decision.
+        // A card without offline terms would be stopped, so its station repeats the request.
+        bool needsDecision = card.IsOutside || card.Whitelist == Whitelist.Never;
         if (result.Why is CardReaders.StillDeciding or CardReaders.NoDecision
-            && (startedAt is null || (card.IsOutside && result.Why == CardReaders.StillDeciding)))
+            && (startedAt is null || (needsDecision && result.Why == CardReaders.StillDeciding)))
         {
             return Undecided(result.Why);
         }

@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
+using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Primitives;
 using static Tomada.Node.Ocpi.Tests.Emsp.EmspNode;
 
 namespace Tomada.Node.Ocpi.Tests.Emsp;
@@ -85,6 +87,41 @@ public sealed class SlowHubTests : IAsyncLifetime
         }
 
         Assert.Equal("FR-ABC", Assert.Single(_node.Context.Problems.List()).Key);
+    }
+
+    [Fact]
+    public async Task A_partner_that_blocks_a_new_card_decides_although_another_one_fails()
+    {
+        await _node.Context.Partners.AddAsync(_hub.Connection with
+        {
+            Name = "down",
+            Endpoints = [new(ModuleIds.Tokens, OcpiSide.Sender, "https://down.example/down")],
+        });
+        string card = await AddCardAsync("new");
+        JsonObject blocked = new() { ["allowed"] = "BLOCKED", ["token"] = TokenOf(card) };
+        _node.Respond = (path, _) => Task.FromResult<(int, int, JsonNode?)>(
+            path.StartsWith("/down", StringComparison.Ordinal)
+                ? (200, 4003, null)
+                : (200, 1000, blocked));
+
+        Assert.Equal(CardReaders.BlockedCard, await AttemptAsync(card));
+        Assert.Equal(2, _node.Requests.Count);
+    }
+
+    [Theory]
+    [InlineData("DE-OLD-C1", false)]
+    [InlineData("DE-OLD-C2", true)]
+    public async Task A_contract_that_passes_to_another_party_of_a_hub_leaves_no_copy(
+        string contract, bool isValid)
+    {
+        await _node.Service.Outside.AddAsync("hub", [CompanyId.Parse("de-old")], isOn: true);
+        (JsonObject old, JsonObject moved) = (TokenOf("04AA"), TokenOf("04AA"));
+        (old["country_code"], old["party_id"], old["contract_id"]) = ("DE", "OLD", "DE-OLD-C1");
+        (moved["contract_id"], moved["valid"]) = (contract, false);
+        BackendTokens tokens = _node.Module.Tokens;
+        await tokens.StoreAsync([tokens.Read(_hub, new(old)), tokens.Read(_hub, new(moved))]);
+
+        Assert.Equal(isValid, _node.Cards.Cards.Find("04AA")!.IsValid);
     }
 
     private static JsonObject TokenOf(string card, string whitelist = "ALLOWED")
