@@ -45,10 +45,10 @@ internal sealed class SheetZones(Edition edition, string country, SheetReport re
         if (near.Length == 0)
         {
             throw cell.Invalid(
-                "The position is at sea. Check the latitude, the longitude and their minus signs, "
-                + "or enter the time zone.",
-                "A posição fica no mar. Confira a latitude, a longitude e os sinais de menos, ou "
-                + "informe o fuso horário.");
+                "The position is at sea. Check the order of latitude and longitude, and their "
+                + "minus signs. If they are right, enter the time zone.",
+                "A posição fica no mar. Confira a ordem da latitude e da longitude, e os sinais "
+                + "de menos. Se estiverem certas, informe o fuso horário.");
         }
 
         if (Array.FindAll(near, zone => TimeZones.IsIn(country, zone)) is not [var own, ..] all)
