@@ -401,7 +401,7 @@ public sealed class EventFeedTests : IAsyncDisposable
         Assert.Equal(
             [
                 "agreements 1", "core 3", "cpo 10", "devices 6", "disputes 1", "driver-app 1",
-                "evidence 1", "heads 1", "offers 1", "partners 1", "restore 3", "signed-values 1",
+                "evidence 1", "heads 1", "offers 1", "partners 1", "restore 4", "signed-values 1",
             ],
             _store.Read(db => db.Select(
                 "SELECT name || ' ' || version FROM parts ORDER BY 1", row => row.GetString(0))));
