@@ -99,7 +99,8 @@ internal sealed class RestoreEndpoints(
             restore.At, restore.DataAt, restore.IsComplete,
             [.. holds.Devices.Select(NameOf)],
             holds.IsHeld(HoldKind.Cards), await StaffRestore.UnconfirmedAsync(staff.Database),
-            IsCaughtUp: false, [], [], [.. holds.Files]));
+            IsCaughtUp: false, [], [], [.. holds.Files],
+            IsPaused: replication.Current?.Recovery.WhyPaused() is not null));
         if (devices.Current?.Registry is not { } registry)
         {
             return answer;
@@ -119,7 +120,6 @@ internal sealed class RestoreEndpoints(
         {
             IsCaughtUp = state.Height >= Math.Max(loop.NetworkHeight, loop.Recovery.ClaimedHeight)
                 && hasHistory && (state.Members.Count == 1 || !peers.Reachable.IsEmpty),
-            IsPaused = loop.Recovery.Store.IsPaused(state),
             LostTrips =
             [
                 .. state.Trips.Values

@@ -46,7 +46,7 @@ public sealed class RestoredFounderTests : IAsyncLifetime
         RecoveryClient founder = new(control);
         Assert.True((await control.RestoreAsync(Stop)).IsPaused);
         Assert.Contains(
-            (await control.StatusAsync(Stop)).Health,
+            Get<ReplicationLoop>(_founder).Recovery.Check(),
             each => each.Message.EndsWith("or --accept-loss.", StringComparison.Ordinal));
         await founder.StartAsync(new(AcceptLoss: true), Stop);
 
