@@ -52,7 +52,7 @@ public sealed class PullLimitTests : IDisposable
     [InlineData(0)]
     public async Task A_list_that_does_not_end_fails_and_is_listed_at_once(int secondsPerPage)
     {
-        Assert.SkipWhen(secondsPerPage == 0 && !CheckLevel.IsLong, "It takes many requests.");
+        CheckLevel.RequireLong(unless: secondsPerPage > 0);
         int pagesMax = secondsPerPage == 0
             ? OcpiLimits.PullPagesMax
             : (int)OcpiLimits.PullTimeMax.TotalSeconds / secondsPerPage;
