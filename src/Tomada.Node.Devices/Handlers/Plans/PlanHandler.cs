@@ -4,6 +4,7 @@ using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 using Tomada.Routing;
 
@@ -98,7 +99,11 @@ internal sealed partial class PlanHandler(
 
     /// <summary>A search can take seconds, so it must not hold a thread of the pool.</summary>
     private static Task<Reply> RunApart(Func<Reply> search, CancellationToken ct) =>
-        Task.Factory.StartNew(search, ct, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        Database.RunLongAsync(() =>
+        {
+            ct.ThrowIfCancellationRequested();
+            return search();
+        });
 
     private Reply? TryRun(
         MessageId re,
