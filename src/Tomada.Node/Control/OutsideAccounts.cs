@@ -27,6 +27,7 @@ internal sealed class OutsideAccounts(
 {
     private const string Page = "finance/partners";
 
+    private readonly Lock _finding = new();
     private volatile HealthFinding[] _duties = [];
 
     // It has an entry for each closed debt that RecordAsync has seen.
@@ -209,6 +210,8 @@ internal sealed class OutsideAccounts(
 
     private void FindDuties()
     {
+        // A search that began before a payment must not replace the result of a later one.
+        using Lock.Scope locked = _finding.EnterScope();
         List<OutsideDebt> unpaid = ReadDebts().FindAll(each => each.Unpaid.Amount != 0);
         var owed = unpaid.ToLookup(x => (x.Party, x.Total.Currency), x => x.Unpaid.Amount);
         _duties =

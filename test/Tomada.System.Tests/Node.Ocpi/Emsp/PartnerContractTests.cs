@@ -1,5 +1,7 @@
+using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
@@ -36,7 +38,7 @@ public sealed class PartnerContractTests : IAsyncDisposable
         await ImportAsync("0.15", reference);
         Assert.Equal("15 of 22 DUE", await DescribePaymentsAsync());
         Assert.Equal("Accepted", await _world.Charger.AuthorizeAsync(Card));
-        Assert.DoesNotContain("partnerAtLimit", await _world.ControlAsync("health"));
+        Assert.False(IsListedAtLimit());
 
         // Staff record the same transfer by hand.
         await _world.ControlAsync(
@@ -56,8 +58,11 @@ public sealed class PartnerContractTests : IAsyncDisposable
         Assert.NotEqual("Accepted", await _world.Charger.AuthorizeAsync(Card));
 
         await Own.RestartAsync();
-        await Eventually.UntilAsync(
-            async () => (await _world.ControlAsync("health")).Contains("partnerAtLimit"));
+        await Eventually.UntilAsync(IsListedAtLimit);
+
+        // The health route lags by a second, and also lists problems that have ended.
+        bool IsListedAtLimit() => Own.Services.GetRequiredService<HealthSources>().Read()
+            .Any(each => each.Duty?.Action == "partnerAtLimit");
     }
 
     [Fact]
