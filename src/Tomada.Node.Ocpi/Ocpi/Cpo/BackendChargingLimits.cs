@@ -73,6 +73,10 @@ internal static class BackendChargingLimits
     /// links them.</summary>
     public static TimeSpan CdrStartDistanceMax { get; } = TimeSpan.FromMinutes(30);
 
+    /// <summary>How long a backend's authorization request waits for an eMSP that is still
+    /// deciding.</summary>
+    public static TimeSpan UndecidedMax { get; } = TimeSpan.FromSeconds(10);
+
     /// <summary>How far back the daily pull requests sessions and CDRs.</summary>
     public static TimeSpan LookBack { get; } = TimeSpan.FromDays(35);
 

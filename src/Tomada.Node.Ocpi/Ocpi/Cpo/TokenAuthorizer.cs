@@ -114,14 +114,12 @@ internal sealed class TokenAuthorizer(
         }
 
         List<EvseId> covered = Coverable(state, all.Select(each => each.Id));
-        CardVerdict verdict =
-            await cpo.Cards.AuthorizeAsync($"{location}", covered, new(card.Id), ct);
+        CardVerdict verdict = await DecideAsync(location, covered, new(card.Id), ct);
         Leg? leg = state.FindLeg(verdict.Leg?.Leg);
         if (leg is { State: not LegState.Confirmed })
         {
             leg = null;
-            verdict = await cpo.Cards.AuthorizeAsync(
-                $"{location}", covered, new(card.Id, AdHoc: true), ct);
+            verdict = await DecideAsync(location, covered, new(card.Id, AdHoc: true), ct);
         }
 
         if (verdict.Reply is not { } reply)
@@ -148,6 +146,23 @@ internal sealed class TokenAuthorizer(
 
         OrderResult Admit(BackendEvse evse) =>
             BackendStations.Admit(state, evse.Id, now, reply.InPlaceOf);
+    }
+
+    /// <summary>Repeats an undecided request, which a station would do but a backend does not.
+    /// </summary>
+    private async Task<CardVerdict> DecideAsync(
+        LocationId location, List<EvseId> covered, AuthorizeRequest card, CancellationToken ct)
+    {
+        long startedAt = context.Clock.GetTimestamp();
+        CardVerdict verdict;
+        do
+        {
+            verdict = await cpo.Cards.AuthorizeAsync($"{location}", covered, card, ct);
+        }
+        while (verdict.Result == "undecided"
+            && context.Clock.GetElapsedTime(startedAt) < BackendChargingLimits.UndecidedMax);
+
+        return verdict;
     }
 
     private OcpiReply Reject(OcpiRequest request, AcceptedCard card, CardVerdict verdict)

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
+using Tomada.Node.Ocpi.Emsp;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 
@@ -55,6 +56,32 @@ public class CardAcrossBackendsTests
                 Convert.ToHexString(ascii), Digest.Of(ascii).ToString(),
             ],
             form => Assert.DoesNotContain(form, text, StringComparison.OrdinalIgnoreCase));
+    }
+
+    [Fact]
+    public async Task A_backend_gets_the_decision_of_a_slow_eMSP_at_the_first_tap()
+    {
+        await using OcpiWorld world = await OcpiWorld.StartAsync();
+        SimulatedBackend cpo = await world.ConnectAsync(world.A, BackendRoles.Cpo);
+        SimulatedBackend emsp = await world.ConnectAsync(world.B, BackendRoles.Emsp);
+        (await emsp.Emsp.PutCardAsync(Card, "NEVER")).EnsureSuccess();
+        await cpo.Cpo.Tokens.WaitForAsync(each => each.Text("uid") == Card);
+        await ChargingWorld.WaitForEvsesAsync(world);
+        world.Clocks[1].ShortMax = EmspModuleLimits.AuthorizeTimeout / 2;
+        int asked = 0;
+        emsp.Intercept = async request =>
+        {
+            if (request.Path is [.., "authorize"])
+            {
+                Interlocked.Increment(ref asked);
+                await Task.Delay(
+                    EmspModuleLimits.AuthorizeTimeout * 1.5, TimeProvider.System, OcpiWorld.Stop);
+            }
+
+            return null;
+        };
+
+        Assert.Equal(("ALLOWED", 1), ((await cpo.Cpo.TapAsync(Card)).Allowed, asked));
     }
 
     private static async Task ChargeAsync(OcpiWorld world)
