@@ -203,9 +203,13 @@ internal sealed class OcpiPulls(
             row => (DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)),
                 DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1))),
             partner.Name, pull.Module)).FirstOrDefault();
-        PullRun run = new(
-            partner, isFull || now - fullAt >= OcpiLimits.FullPullEvery || now < pulledAt, now);
-        DateTimeOffset? from = run.IsFull ? now - pull.LookBack : pulledAt - OcpiLimits.PullOverlap;
+
+        // A full pull that cannot end must not keep the changes from being pulled.
+        Schedule schedule = ScheduleOf(partner, pull);
+        bool isDue = now - (schedule.EndlessFullAt ?? fullAt) >= OcpiLimits.FullPullEvery;
+        PullRun run = new(partner, isFull || isDue || now < pulledAt, now);
+        DateTimeOffset? since = pulledAt == default ? schedule.EndlessFullAt : pulledAt;
+        DateTimeOffset? from = run.IsFull ? now - pull.LookBack : since - OcpiLimits.PullOverlap;
         if (pulledAt != default && pulledAt < from)
         {
             // The outage was longer than the look-back.
@@ -218,6 +222,11 @@ internal sealed class OcpiPulls(
             if (await partner.CrawlAsync(
                 pull.Module, pull.Kind, from, page => pull.TakeAsync(run, page, ct), ct) is { } why)
             {
+                if (run.IsFull && why == OcpiCrawler.Endless)
+                {
+                    schedule.EndlessFullAt = now;
+                }
+
                 return why;
             }
 
@@ -229,12 +238,16 @@ internal sealed class OcpiPulls(
             return "The node failed to store a page. See its log.";
         }
 
+        schedule.EndlessFullAt = run.IsFull ? null : schedule.EndlessFullAt;
         await database.WriteAsync(db =>
         {
             db.Execute(
                 "INSERT OR REPLACE INTO pulls VALUES (?1, ?2, ?3, ?4)", partner.Name, pull.Module,
                 now.ToUnixTimeMilliseconds(), (run.IsFull ? now : fullAt).ToUnixTimeMilliseconds());
-            OcpiProblems.Clear(db, partner.Name, FailedProblem, pull.Module);
+            if (schedule.EndlessFullAt is null)
+            {
+                OcpiProblems.Clear(db, partner.Name, FailedProblem, pull.Module);
+            }
         });
         return null;
     }
@@ -248,6 +261,9 @@ internal sealed class OcpiPulls(
         public long RunningSince { get; set; } = NotRunning;
 
         public bool IsEndless { get; set; }
+
+        /// <summary>When the last full pull began, if it reached its limit.</summary>
+        public DateTimeOffset? EndlessFullAt { get; set; }
 
         public long Recoveries { get; set; } = -1;
 

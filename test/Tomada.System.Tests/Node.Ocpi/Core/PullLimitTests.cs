@@ -79,6 +79,42 @@ public sealed class PullLimitTests : IDisposable
         Assert.Equal(pagesMax, pages);
     }
 
+    [Fact]
+    public async Task Changes_are_pulled_until_the_next_attempt_of_a_full_pull_that_did_not_end()
+    {
+        ConcurrentQueue<PullRun> runs = [];
+        int pages = 0;
+        _backend.Respond = _ =>
+        {
+            bool isFull = runs.Last().IsFull;
+            _clock.Advance(isFull ? OcpiLimits.PullTimeMax / 2 : TimeSpan.Zero);
+            return Task.FromResult(ScriptedBackend.Reply(
+                isFull ? new JsonArray(new JsonObject { ["id"] = ++pages }) : []));
+        };
+        await using BridgeRig rig = new(_clock, _backend)
+        {
+            Prepare = context => context.Pulls.Add(PullOf(ModuleIds.Locations) with
+            {
+                BeginAsync = (run, ct) => Task.Run(() => runs.Enqueue(run), ct),
+            }),
+        };
+        await rig.StartAsync(s_connection);
+        await Eventually.UntilAsync(() => CountProblems() > 0);
+
+        Assert.Null(await PullAsync());
+        Assert.Equal((false, 1), (runs.Last().IsFull, CountProblems()));
+
+        _clock.Advance(OcpiLimits.FullPullEvery);
+        await PullAsync();
+        Assert.Equal(2, runs.Count(each => each.IsFull));
+
+        int CountProblems() => rig.Context.Problems.List(kind: OcpiPulls.FailedProblem).Count;
+
+        Task<string?> PullAsync() => rig.Context.Pulls.PullAsync(
+            rig.Context.Partners.Find(s_connection.Name)!, ModuleIds.Locations, isFull: false,
+            TestContext.Current.CancellationToken);
+    }
+
     private static OcpiPull PullOf(string module) =>
         new(module, ObjectKind.Location, (_, _, _) => Task.CompletedTask);
 }
