@@ -274,6 +274,8 @@ internal sealed class StationSocket(SocketParts parts)
 
     private async Task ShowAsync(CancellationToken ct)
     {
+        ShownView? last = null;
+        Task renewal = Task.Delay(s_stateValid / 2, Clock.Wall, ct);
         while (!ct.IsCancellationRequested)
         {
             Task changed;
@@ -297,27 +299,32 @@ internal sealed class StationSocket(SocketParts parts)
                     shown.View.Phase,
                     shown.View.Reservation,
                     shown.At));
+                await PublishAsync(last = shown, ct).ConfigureAwait(false);
+                continue;
+            }
 
-                // A connection that comes begins with the newest state.
-                if (Link.IsConnected)
-                {
-                    await Link.PublishAsync(
-                        new UpTopic.EvseState(parts.Evse.Id.Name), Body(shown), ct)
-                        .ConfigureAwait(false);
-                }
-
+            if (renewal.IsCompleted)
+            {
+                // The node shows UNKNOWN once a status has expired.
+                renewal = Task.Delay(s_stateValid / 2, Clock.Wall, ct);
+                await PublishAsync(last, ct).ConfigureAwait(false);
                 continue;
             }
 
             using CancellationTokenSource stop =
                 CancellationTokenSource.CreateLinkedTokenSource(ct);
-            Task due = next is { } at
-                ? Clock.WaitUntilAsync(at, stop.Token)
-                : Task.Delay(s_stateValid / 2, Clock.Wall, stop.Token);
-            await Task.WhenAny(changed, due).ConfigureAwait(false);
+            Task due = next is { } at ? Clock.WaitUntilAsync(at, stop.Token) : renewal;
+            await Task.WhenAny(changed, due, renewal).ConfigureAwait(false);
             await stop.CancelAsync().ConfigureAwait(false);
         }
     }
+
+    /// <summary>Sends nothing while offline, because each connection begins with the state.
+    /// </summary>
+    private Task PublishAsync(ShownView? shown, CancellationToken ct) =>
+        shown is not null && Link.IsConnected
+            ? Link.PublishAsync(new UpTopic.EvseState(parts.Evse.Id.Name), Body(shown), ct)
+            : Task.CompletedTask;
 
     private async Task ServeAsync(CancellationToken ct)
     {
