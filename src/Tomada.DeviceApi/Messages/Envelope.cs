@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Json;
@@ -46,9 +47,26 @@ public sealed record Envelope(
         MessageId id, Timestamp ts, long bs, long seq, T body, Timestamp? exp = null)
         where T : class, IDeviceBody<T>
     {
-        JsonElement element = JsonSerializer.SerializeToElement(body, T.Json);
-        Envelope envelope = new(Version, id, ts, bs, seq, element, exp);
-        return JsonSerializer.SerializeToUtf8Bytes(envelope, DeviceJson.Default.Envelope);
+        // Written by hand, because the record would need the body parsed into an element first.
+        ArrayBufferWriter<byte> buffer = new();
+        using (Utf8JsonWriter writer = new(buffer))
+        {
+            writer.WriteStartObject();
+            writer.WriteNumber("v", Version);
+            Write(writer, "id", id, DeviceJson.Default.MessageId);
+            Write(writer, "ts", ts, DeviceJson.Default.Timestamp);
+            writer.WriteNumber("bs", bs);
+            writer.WriteNumber("seq", seq);
+            Write(writer, "body", body, T.Json);
+            if (exp is { } expires)
+            {
+                Write(writer, "exp", expires, DeviceJson.Default.Timestamp);
+            }
+
+            writer.WriteEndObject();
+        }
+
+        return buffer.WrittenSpan.ToArray();
     }
 
     /// <summary>Reads a payload; its body is read by what the topic says.</summary>
@@ -118,6 +136,12 @@ public sealed record Envelope(
 
         body = why is null ? body : null;
         return why is null;
+    }
+
+    private static void Write<T>(Utf8JsonWriter writer, string name, T value, JsonTypeInfo<T> type)
+    {
+        writer.WritePropertyName(name);
+        JsonSerializer.Serialize(writer, value, type);
     }
 
     private static string Describe(string name, JsonException malformed)
