@@ -216,7 +216,7 @@ public static class OcppLimits
     /// <summary>Interval between checks of a station that has a transaction or request.</summary>
     public static TimeSpan WatchInterval { get; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Longest time between two checks of an idle station.</summary>
+    /// <summary>Longest time between two checks of a station.</summary>
     public static TimeSpan IdleWatchMax { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Longest time that a reading waits for others to share its sync.</summary>

@@ -36,7 +36,6 @@ internal sealed class Charger
     private readonly ReportHandler _desk;
     private readonly MessageFile _messages;
     private readonly CardMask _mask = new();
-    private readonly Wakeup _wakeup = new();
     private readonly TaskCompletionSource _ready =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -146,7 +145,7 @@ internal sealed class Charger
             },
             ct).ConfigureAwait(false);
         _parts.Contact.Closed();
-        _wakeup.Set();
+        _parts.Wakeup.Set();
         await greeting.ConfigureAwait(false);
         _parts.Progress.Report(new ChargerEvent.Gone(Config.Id));
     }
@@ -275,30 +274,26 @@ internal sealed class Charger
             Attempt(Manager.Look);
             Attempt(_transactions.Look);
             await pause.ConfigureAwait(false);
-            await _wakeup.WaitAsync(FindDue(station, isHeard), Wall, ct).ConfigureAwait(false);
+            await _parts.Wakeup.WaitAsync(FindDue(station, isHeard), Wall, ct)
+                .ConfigureAwait(false);
         }
     }
 
-    /// <summary>An idle station needs no check before its next message, or its silence.</summary>
+    /// <summary>A station needs no check before its next message or deadline.</summary>
     private Due FindDue(Station station, bool isHeard)
     {
-        if (_transactions.HasTimeouts || Manager.HasTimeouts)
+        if (Manager.HasTimeouts || (!isHeard && (_isThere || !station.IsDelivered)))
         {
             return Due.Now;
         }
 
-        if (!isHeard)
-        {
-            return _isThere || !station.IsDelivered ? Due.Now : Due.In(OcppLimits.IdleWatchMax);
-        }
-
-        TimeSpan silent = Wall.GetElapsedTime(Interlocked.Read(ref _heardAt));
-        TimeSpan[] limits =
+        TimeSpan? silent = isHeard ? Wall.GetElapsedTime(Interlocked.Read(ref _heardAt)) : null;
+        TimeSpan?[] limits =
         [
             _parts.Patience.SilenceAsked - silent, _parts.Patience.SilenceMax - silent,
-            OcppLimits.IdleWatchMax,
+            _transactions.FindTimeout(), OcppLimits.IdleWatchMax,
         ];
-        return Due.In(limits.Min());
+        return Due.In(limits.Min()!.Value);
     }
 
     /// <summary>Runs periodic work. After a failure, such as a full disk, the next tick retries.
@@ -312,7 +307,7 @@ internal sealed class Charger
         catch (Exception failed) when (!_parts.Stopping.IsCancellationRequested)
         {
             _parts.Warn($"a periodic check failed and will be repeated: {failed.Message}");
-            _wakeup.Set();
+            _parts.Wakeup.Set();
         }
     }
 
@@ -332,7 +327,7 @@ internal sealed class Charger
             _parts.Contact.Heard();
         }
 
-        _wakeup.Set();
+        _parts.Wakeup.Set();
         Keep(isFromCharger, message);
         if (_isTraced)
         {
@@ -358,7 +353,7 @@ internal sealed class Charger
     {
         Interlocked.Exchange(ref _heardAt, Wall.GetTimestamp());
         _connectors.SetSilent(false);
-        _wakeup.Set();
+        _parts.Wakeup.Set();
     }
 
     /// <summary>What the station tells, and what the charger must be told because of it.</summary>
@@ -380,7 +375,7 @@ internal sealed class Charger
                 break;
         }
 
-        _wakeup.Set();
+        _parts.Wakeup.Set();
     }
 
     private ChargerEvse EvseOf(EvseId id) => Config.Evses.First(each => each.Id == id);

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Tomada.DeviceApi;
 using Tomada.Devices;
+using Tomada.Node.Common.Work;
 using Tomada.Primitives;
 
 namespace Tomada.Ocpp;
@@ -46,6 +47,9 @@ internal sealed class ChargerParts
     public ChargerConfig Config { get; set; }
 
     public RecordCopy Copy { get; }
+
+    /// <summary>Causes a check of the station's transactions and timeouts.</summary>
+    public Wakeup Wakeup { get; } = new();
 
     /// <summary>What the charging station has reported about itself.</summary>
     public ChargerProfile Profile { get; }

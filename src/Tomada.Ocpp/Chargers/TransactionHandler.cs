@@ -46,9 +46,6 @@ internal sealed class TransactionHandler
     /// <summary>Handles the events of OCPP 2.0.1.</summary>
     public TransactionEvents Events { get; }
 
-    /// <summary>Whether <see cref="Look"/> has a transaction's timeouts to apply.</summary>
-    public bool HasTimeouts => _store.HasActive || Events.HasPending;
-
     private DateTimeOffset Now => _parts.Wall.GetUtcNow();
 
     /// <summary>Completes when every reading is on disk.</summary>
@@ -85,7 +82,18 @@ internal sealed class TransactionHandler
         _watch.LookForLost();
     });
 
-    /// <summary>Applies the timeouts. Call it about once a second.</summary>
+    /// <summary>Returns the time until the next timeout, or null if none is running.</summary>
+    public TimeSpan? FindTimeout()
+    {
+        lock (_flow.Gate)
+        {
+            return Events.HasPending
+                ? TimeSpan.Zero
+                : _store.Active.Min(each => (TimeSpan?)(_watch.FindDueAt(each) - Now));
+        }
+    }
+
+    /// <summary>Applies the timeouts. Call it after each message, and when one is due.</summary>
     public void Look() => Locked(() =>
     {
         _parts.Starts.Look();

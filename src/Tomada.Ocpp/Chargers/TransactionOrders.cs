@@ -68,14 +68,22 @@ internal sealed class TransactionOrders(ChargerParts parts)
     public void AskIfDue(OcppTransaction transaction, DateTimeOffset? dueAt)
     {
         DateTimeOffset askedAt = _readingAskedAt.GetValueOrDefault(transaction.Number);
-        TimeSpan pause = Now - (askedAt > transaction.HeardAt ? askedAt : transaction.HeardAt);
         bool isPlanDue = dueAt <= Now && askedAt < transaction.HeardAt
             && Now - askedAt > OcppLimits.ReadingPauseMin;
-        if (isPlanDue || pause > parts.Patience.ReadingAsked)
+        if (isPlanDue || Now > ReadingDueAt(transaction))
         {
             AskForReading(transaction);
         }
     }
+
+    /// <summary>Returns when the last reading, and the last request for one, are too old.</summary>
+    public DateTimeOffset ReadingDueAt(OcppTransaction transaction) =>
+        Later(transaction.HeardAt, _readingAskedAt.GetValueOrDefault(transaction.Number))
+        + parts.Patience.ReadingAsked;
+
+    /// <summary>Returns the same for the status of a parked car's connector.</summary>
+    public DateTimeOffset StatusDueAt(int connector, DateTimeOffset heardAt) =>
+        Later(heardAt, _statusAskedAt.GetValueOrDefault(connector)) + parts.Patience.ParkingAsked;
 
     public void AskForReading(OcppTransaction transaction)
     {
@@ -87,9 +95,7 @@ internal sealed class TransactionOrders(ChargerParts parts)
     /// </summary>
     public void AskForStatusIfDue(int connector, DateTimeOffset heardAt)
     {
-        TimeSpan pause = parts.Patience.ParkingAsked;
-        if (parts.IsConnected && Now - heardAt > pause
-            && Now - _statusAskedAt.GetValueOrDefault(connector) > pause)
+        if (parts.IsConnected && Now > StatusDueAt(connector, heardAt))
         {
             _statusAskedAt[connector] = Now;
             parts.Tell("status", version => version.Trigger("StatusNotification", connector));
@@ -123,6 +129,9 @@ internal sealed class TransactionOrders(ChargerParts parts)
     /// <summary>Requests a stop once.</summary>
     public void SendStop(OcppTransaction transaction) =>
         parts.Tell("stop", version => version.Stop(transaction));
+
+    private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset other) =>
+        one > other ? one : other;
 
     private bool HasStopFailed(int number) =>
         StopResultOf(number).Task is { IsCompleted: true } sent

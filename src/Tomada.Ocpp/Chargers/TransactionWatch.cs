@@ -46,6 +46,30 @@ internal sealed class TransactionWatch(
     }
 
     /// <summary>
+    /// Returns when time alone makes the next check of a transaction necessary. Silence counts only
+    /// up to the station's newest message, which causes a check anyway.
+    /// </summary>
+    public DateTimeOffset FindDueAt(OcppTransaction transaction)
+    {
+        if (transaction is not { IsOpen: true, IsLate: false, IsHalted: false }
+            || transaction.AwaitsSignedEnd || flow.Orders.IsStopping(transaction.Number))
+        {
+            return Now;
+        }
+
+        DateTimeOffset statusAt = StatusOf(transaction)?.HeardAt ?? transaction.StartedAt;
+        DateTimeOffset?[] deadlines =
+        [
+            flow.Orders.ReadingDueAt(transaction),
+            PlanDueAt(transaction),
+            NeedsStatus(transaction)
+                ? flow.Orders.StatusDueAt(transaction.Connector, statusAt)
+                : null,
+        ];
+        return deadlines.Min()!.Value;
+    }
+
+    /// <summary>
     /// Lets the next driver use a connector that was free after a reboot. Its transaction stays
     /// open, because a stored stop may still bring the final reading.
     /// </summary>
@@ -88,16 +112,20 @@ internal sealed class TransactionWatch(
             connectors.DoesNotStop(open.Connector);
         }
 
-        if (open is { Name: null, Latest.Time: not TimeUse.Unbilled }
-            && (open.Latest.Time == TimeUse.Parking || flow.PlugOf(open.Number) is { PowerW: 0 }))
+        if (NeedsStatus(open))
         {
-            // Parking is being billed, and a lost status could hide that it should not be.
             flow.Orders.AskForStatusIfDue(open.Connector, status?.HeardAt ?? open.StartedAt);
         }
 
         flow.Orders.RepeatStop(open);
         flow.Orders.AskIfDue(open, PlanDueAt(open));
     }
+
+    /// <summary>Parking is being billed, and a lost status could hide that it should not be.
+    /// </summary>
+    private bool NeedsStatus(OcppTransaction open) =>
+        open is { Name: null, Latest.Time: not TimeUse.Unbilled }
+        && (open.Latest.Time == TimeUse.Parking || flow.PlugOf(open.Number) is { PowerW: 0 });
 
     /// <summary>Returns the evidence that a transaction is over without a stop, if any.</summary>
     private string? WhyLost(OcppTransaction open, ConnectorStatusAt? status)

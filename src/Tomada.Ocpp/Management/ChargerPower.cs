@@ -397,6 +397,9 @@ internal sealed class ChargerPower(
                 Path.Combine(parts.Folder, PowerState.FileName),
                 JsonSerializer.Serialize(state, ManagementJson.Default.PowerState));
             _state = state;
+
+            // Time without power is not billed, so transactions must learn of the new limit.
+            parts.Wakeup.Set();
         }
     }
 }

@@ -39,8 +39,6 @@ internal sealed class TransactionStore
     /// <summary>A snapshot of those that are not done, the oldest first.</summary>
     public IEnumerable<OcppTransaction> Active => _active.Values;
 
-    public bool HasActive => !_active.IsEmpty;
-
     public int NextNumber => Math.Max(_first, _last + 1);
 
     public OcppTransaction this[int number] =>

@@ -165,7 +165,7 @@ public sealed class StorageTests : IDisposable
         WriteFiles();
         Assert.Empty(new ReleasedFiles(_folder.Path, Records).Move());
 
-        Assert.Equal(("9", false), (Records.Read("meter-dc"), Load().HasActive));
+        Assert.Equal(("9", false), (Records.Read("meter-dc"), Load().Active.Any()));
         Assert.False(Directory.Exists(Path.Combine(_folder.Path, TransactionRows.Folder)));
 
         void WriteFiles()
@@ -249,7 +249,7 @@ public sealed class StorageTests : IDisposable
         TransactionStore transactions = new(active, 1, []);
         for (int step = 0; step < 40; step++)
         {
-            transactions.Save(transactions.HasActive && random.Next(3) > 0
+            transactions.Save(transactions.Active.Any() && random.Next(3) > 0
                 ? transactions.Active.First() with { Connector = step, IsDone = step % 2 == 0 }
                 : Transaction(transactions.NextNumber));
             string expected = Describe(transactions.At("evse"));
