@@ -85,7 +85,7 @@ public sealed class DeviceLink : IAsyncDisposable
     public async Task RunAsync(CancellationToken ct)
     {
         TimeSpan pause = ClientLimits.ReconnectMin;
-        Task heartbeat = _heartbeat.RunAsync(ct);
+        Task heartbeat = _options.IsBrokerInProcess ? Task.CompletedTask : _heartbeat.RunAsync(ct);
         while (!ct.IsCancellationRequested)
         {
             string why = "connection lost";

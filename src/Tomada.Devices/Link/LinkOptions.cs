@@ -11,6 +11,10 @@ namespace Tomada.Devices;
 /// <summary>How a device reaches its company.</summary>
 public sealed record LinkOptions
 {
+    /// <summary>The name of the MQTT property by which a broker recognizes a connection from its
+    /// own process. It is random, so that no other process can send it.</summary>
+    public static string InProcessMark { get; } = Guid.NewGuid().ToString("N");
+
     public required DeviceAddress Address { get; init; }
 
     /// <summary>The secret of its enrolment: 64 hexadecimal digits; the MQTT password.</summary>
@@ -40,7 +44,7 @@ public sealed record LinkOptions
 
     /// <summary>
     /// Whether the broker runs in this process. The connection then cannot fail unnoticed, and
-    /// needs no keep-alive, for which the MQTT library sets several timers a second.
+    /// needs neither heartbeats nor a keep-alive.
     /// </summary>
     public bool IsBrokerInProcess { get; init; }
 
@@ -64,6 +68,11 @@ public sealed record LinkOptions
             .WithWillPayload(will)
             .WithWillQualityOfServiceLevel(MqttQualityOfServiceLevel.AtLeastOnce)
             .WithWillRetain(true);
+        if (IsBrokerInProcess)
+        {
+            options = options.WithUserProperty(InProcessMark, ReadOnlyMemory<byte>.Empty);
+        }
+
         if (AuthorityPem is not null)
         {
             options = options.WithTlsOptions(tls => tls

@@ -49,10 +49,10 @@ public static class HandlerLimits
     public const int EndsSearchTicks = 2_400;
 
     /// <summary>
-    /// Unchanged EVSEs of charging stations that one tick checks, in turn. An EVSE that has
-    /// changed, or whose reservation is near, is always checked.
+    /// Time within which each unchanged EVSE of a charging station is checked again. An EVSE that
+    /// has changed, or whose reservation is near, is checked in the next tick.
     /// </summary>
-    public const int EvsesPerTick = 100;
+    public static TimeSpan Sweep { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// Length of one tick: the interval at which the handlers check their timers.

@@ -58,6 +58,32 @@ public class DeviceLinkTests
         await running.WaitAsync(s_watchdog, stop);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_link_sends_heartbeats_unless_the_broker_knows_it_as_its_own(bool isOwn)
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        FakeTimeProvider wall = new(TimeProvider.System.GetUtcNow());
+        await using BrokerWorld world = await BrokerWorld.StartAsync();
+        await using DeviceLink link = new(
+            world.LinkOf(BrokerWorld.Station) with { IsBrokerInProcess = isOwn, Wall = wall });
+        using CancellationTokenSource over = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Task running = link.RunAsync(over.Token);
+        await link.WaitForConnectionAsync(stop).WaitAsync(s_watchdog, stop);
+        Assert.Equal(isOwn, world.Broker.IsInProcess(BrokerWorld.Station));
+
+        wall.Advance(DeviceLimits.HeartbeatInterval);
+        Assert.IsType<UpTopic.State>((await world.NextAsync().WaitAsync(s_watchdog, stop)).Topic);
+        await (isOwn ? over.CancelAsync() : Task.CompletedTask);
+        UpTopic next = (await world.NextAsync().WaitAsync(s_watchdog, stop)).Topic;
+        Assert.Equal(isOwn ? new UpTopic.State() : new UpTopic.Heartbeat(), next);
+
+        await over.CancelAsync();
+        await running.WaitAsync(s_watchdog, stop);
+        await Eventually.UntilAsync(() => !world.Broker.IsInProcess(BrokerWorld.Station));
+    }
+
     [Fact]
     public async Task After_a_restart_of_the_node_a_device_repeats_itself_on_the_same_connection()
     {

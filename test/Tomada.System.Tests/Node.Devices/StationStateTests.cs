@@ -10,7 +10,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Devices.Tests;
 
 /// <summary>What a company shows of an EVSE is true, or says UNKNOWN.</summary>
-public sealed class StationStateTests : IDisposable
+public sealed class StationStateTests : IAsyncDisposable
 {
     private static readonly EvseId s_evse = EvseId.Parse("br-aaa/dc-1");
 
@@ -18,13 +18,15 @@ public sealed class StationStateTests : IDisposable
         new(DateTimeOffset.Parse("2026-11-23T12:01:00Z", null));
 
     private readonly LocalLedger _ledger;
+    private readonly PresenceBroker _broker;
     private readonly StationHandler _desk;
 
     public StationStateTests()
     {
         _ledger = new LocalLedger(BrokerWorld.Company, Rules.Default, _wall);
         Submitter submitter = new(_ledger.Desk, (_, _) => ValueTask.CompletedTask);
-        _desk = new StationHandler(_ledger.Desk, null!, submitter, _wall);
+        _broker = new PresenceBroker(_wall);
+        _desk = new StationHandler(_ledger.Desk, _broker, submitter, _wall);
         _desk.OnBoot(BrokerWorld.Station, new BootRequest("model", "1.0", [s_evse]));
     }
 
@@ -33,7 +35,11 @@ public sealed class StationStateTests : IDisposable
     private (EvseStatus Status, StatusSource Source) Shown =>
         (_desk.Shown(s_evse).Status, _desk.Shown(s_evse).Source);
 
-    public void Dispose() => _ledger.Dispose();
+    public ValueTask DisposeAsync()
+    {
+        _ledger.Dispose();
+        return _broker.DisposeAsync();
+    }
 
     [Fact]
     public void Before_the_station_has_spoken_nothing_is_known() =>
@@ -55,6 +61,23 @@ public sealed class StationStateTests : IDisposable
     }
 
     [Fact]
+    public void A_station_in_this_process_needs_no_heartbeats_while_it_is_connected()
+    {
+        _broker.IsConnected = true;
+        Live(bs: 1);
+        _wall.Advance(TimeSpan.FromMinutes(10));
+        EvseShown shown = _desk.Describe()[0].Evses[0].Shown;
+        Assert.Equal(
+            (EvseStatus.Available, WallNow.Plus(3 * DeviceLimits.HeartbeatInterval)),
+            (shown.Status, shown.ValidUntil));
+
+        // Even if its will is lost.
+        _broker.IsConnected = false;
+        _wall.Advance((3 * DeviceLimits.HeartbeatInterval) + TimeSpan.FromMilliseconds(1));
+        Assert.Equal(StatusSource.Silence, _desk.Describe()[0].Evses[0].Shown.Source);
+    }
+
+    [Fact]
     public void The_list_of_stations_is_the_same_object_until_a_status_changes_or_expires()
     {
         Live(bs: 1);
@@ -69,19 +92,20 @@ public sealed class StationStateTests : IDisposable
     }
 
     [Fact]
-    public void A_tick_checks_the_changed_EVSEs_and_a_fixed_share_of_the_others()
+    public void A_tick_checks_the_changed_EVSEs_and_each_other_one_once_in_a_sweep()
     {
         EvseId[] many = [.. Enumerable.Range(0, 2_000).Select(i => EvseId.Parse($"br-aaa/e{i}"))];
         _desk.OnBoot(
             new(BrokerWorld.Company, DeviceKind.Station, "many"), new("model", "1.0", [.. many]));
         _desk.Tick();
+        Assert.InRange(_desk.Due.Round, HandlerLimits.Sweep * 0.9, HandlerLimits.Sweep);
         HashSet<EvseId> seen = [];
         for (int tick = 0; tick < _desk.Due.Round / HandlerLimits.Tick; tick++)
         {
             Live(bs: tick + 1);
             _desk.Tick();
             Assert.Contains(s_evse, _desk.Due.Now);
-            Assert.InRange(_desk.Due.Now.Count, 1, HandlerLimits.EvsesPerTick + 1);
+            Assert.InRange(_desk.Due.Now.Count, 1, 10);
             seen.UnionWith(_desk.Due.Now);
         }
 
@@ -144,5 +168,23 @@ public sealed class StationStateTests : IDisposable
             new MessageId(Guid.CreateVersion7()), WallNow, bs, seq, body);
         Assert.True(Envelope.TryDecode(payload, out Envelope? envelope, out string? why), why);
         _desk.On(new Received(BrokerWorld.Station, topic, envelope, null));
+    }
+
+    private sealed class PresenceBroker(TimeProvider wall)
+        : DeviceBroker(() => BrokerWorld.Node, wall)
+    {
+        public bool IsConnected { get; set; }
+
+        public override string Address => "none";
+
+        public override bool KeepsOrder => true;
+
+        public override void AnnounceNode() => throw new NotSupportedException();
+
+        public override ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
+        internal override bool IsInProcess(DeviceAddress device) => IsConnected;
+
+        protected override bool TrySend(DeviceAddress to, Outgoing message) => false;
     }
 }

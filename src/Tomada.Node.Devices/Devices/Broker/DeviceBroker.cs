@@ -122,6 +122,10 @@ public abstract class DeviceBroker(Func<NodeBody> describeNode, TimeProvider wal
     /// <summary>Returns whether a device is known to have no connection. Thread-safe.</summary>
     internal virtual bool IsOffline(DeviceAddress device) => false;
 
+    /// <summary>Returns whether a device is connected from within this process. Thread-safe.
+    /// </summary>
+    internal virtual bool IsInProcess(DeviceAddress device) => false;
+
     protected abstract bool TrySend(DeviceAddress to, Outgoing message);
 
     /// <summary>Remembers where a request wants its answer.</summary>

@@ -18,7 +18,10 @@ internal sealed record Gap(DeviceAddress Device, long Boot, long From, long Unti
 /// <param name="askAfter">After which a gap is asked for, and asked for again, in ms.</param>
 internal sealed class DeviceOrder(TimeSpan heldFor, TimeSpan askAfter)
 {
-    private readonly SortedDictionary<string, Line> _lines = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Line> _lines = new(StringComparer.Ordinal);
+
+    /// <summary>The lines that hold a message or miss one. Time changes no others.</summary>
+    private readonly SortedDictionary<string, Line> _waiting = new(StringComparer.Ordinal);
 
     /// <summary>The highest boot counter heard of a device; 0 when none was.</summary>
     public long BootOf(DeviceAddress device) =>
@@ -64,21 +67,30 @@ internal sealed class DeviceOrder(TimeSpan heldFor, TimeSpan askAfter)
 
         line.Hold(message, nowMs + (long)heldFor.TotalMilliseconds);
         ready.AddRange(line.Let(nowMs, (long)askAfter.TotalMilliseconds));
+        if (line.IsWaiting)
+        {
+            _waiting[message.From.User] = line;
+        }
+
         return ready;
     }
 
     /// <summary>What has waited long enough.</summary>
     public IReadOnlyList<Received> Overdue(long nowMs) =>
-        [.. _lines.Values.Where(line => line.IsHolding)
-            .SelectMany(line => line.Let(nowMs, (long)askAfter.TotalMilliseconds))];
+        [.. _waiting.Values.SelectMany(line => line.Let(nowMs, (long)askAfter.TotalMilliseconds))];
 
     /// <summary>Gaps whose time to be asked for has come; each is asked for a bounded number of
     /// times (<see cref="BrokerLimits.GapAsksMax"/>).</summary>
     public IReadOnlyList<Gap> Due(long nowMs)
     {
         List<Gap> due = [];
-        foreach (Line line in _lines.Values.Where(line => line.Gaps.Count > 0))
+        foreach (Line line in _waiting.Values.ToArray())
         {
+            if (!line.IsWaiting)
+            {
+                _waiting.Remove(line.Device.User);
+            }
+
             foreach (Missing gap in line.Gaps.Where(gap => gap.AskAtMs <= nowMs).ToArray())
             {
                 if (gap.Asked >= BrokerLimits.GapAsksMax)
@@ -133,7 +145,7 @@ internal sealed class DeviceOrder(TimeSpan heldFor, TimeSpan askAfter)
 
         public List<Missing> Gaps { get; } = [];
 
-        public bool IsHolding => _held.Count > 0;
+        public bool IsWaiting => _held.Count > 0 || Gaps.Count > 0;
 
         public void Hold(Received message, long untilMs) =>
             _held[message.Envelope.Seq] = (message, untilMs);

@@ -22,6 +22,9 @@ internal sealed class DeviceSession(DeviceLogin login, string clientId, Receiver
     /// <summary>Whether the client asked for a session that outlasts the connection.</summary>
     public bool WantsExpiry { get; init; }
 
+    /// <summary>Whether the client runs in this process, and so sends no heartbeats.</summary>
+    public bool IsInProcess { get; init; }
+
     public DeviceAddress Device => login.Device;
 
     /// <summary>Who it is, and what it showed.</summary>

@@ -8,6 +8,7 @@ using MQTTnet.Server;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Node.Common;
+using LinkOptions = Tomada.Devices.LinkOptions;
 
 namespace Tomada.Node.Devices.Broker;
 
@@ -138,6 +139,9 @@ public sealed class EmbeddedBroker : DeviceBroker
 
     internal override bool IsOffline(DeviceAddress device) => !_byDevice.ContainsKey(device.User);
 
+    internal override bool IsInProcess(DeviceAddress device) =>
+        SessionsOf(device).Any(each => each.IsInProcess);
+
     protected override bool TrySend(DeviceAddress to, Outgoing message)
     {
         // The secret that a token gets must not reach the device that it replaces.
@@ -179,6 +183,8 @@ public sealed class EmbeddedBroker : DeviceBroker
             new DeviceSession(login, args.ClientId, ReceiverLimits.Of(args))
             {
                 WantsExpiry = args.SessionExpiryInterval > 0,
+                IsInProcess =
+                    args.UserProperties?.Exists(x => x.Name == LinkOptions.InProcessMark) == true,
                 Secret = login is { Device.Kind: DeviceKind.Car, By: CredentialKind.Secret }
                     ? _registry.VersionOfSecret(login.Device)
                     : null,

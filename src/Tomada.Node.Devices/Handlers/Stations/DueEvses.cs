@@ -16,7 +16,10 @@ internal sealed class DueEvses
     public IReadOnlyCollection<EvseId> Now => _now;
 
     /// <summary>The wall time within which every EVSE is checked again.</summary>
-    public TimeSpan Round => HandlerLimits.Tick * (1 + (_round.Count / HandlerLimits.EvsesPerTick));
+    public TimeSpan Round => HandlerLimits.Tick * (1 + (_round.Count / Math.Max(1, Share)));
+
+    private int Share =>
+        (int)Math.Ceiling(_round.Count * (HandlerLimits.Tick / HandlerLimits.Sweep));
 
     /// <summary>Adds an EVSE that changed. Do not call it while you read <see cref="Now"/>.
     /// </summary>
@@ -37,7 +40,7 @@ internal sealed class DueEvses
     public void Tick()
     {
         (_now, _next) = (_next, []);
-        for (int i = Math.Min(_round.Count, HandlerLimits.EvsesPerTick); i > 0; i--)
+        for (int i = Share; i > 0; i--)
         {
             EvseId evse = _round.Dequeue();
             _round.Enqueue(evse);

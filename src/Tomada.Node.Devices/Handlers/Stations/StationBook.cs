@@ -2,12 +2,13 @@ using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Stations;
 
 /// <summary>Which stations live, whose EVSE is whose, and what they show.</summary>
-internal sealed class StationBook(HandlerLedger ledger, TimeProvider wall)
+internal sealed class StationBook(HandlerLedger ledger, DeviceBroker broker, TimeProvider wall)
 {
     private readonly SortedDictionary<string, StationRecord> _stations =
         new(StringComparer.Ordinal);
@@ -54,8 +55,18 @@ internal sealed class StationBook(HandlerLedger ledger, TimeProvider wall)
         return [.. evses.Where(evse => Of(evse) == station)];
     }
 
-    public bool IsAlive(StationRecord station) =>
-        station.Online && WallMs <= SilentFromMs(station);
+    public bool IsAlive(StationRecord station)
+    {
+        // A station of the embedded gateway sends no heartbeats. Its connection counts instead.
+        long nowMs = WallMs;
+        if (nowMs - station.HeardMs >= DeviceLimits.HeartbeatInterval.TotalMilliseconds
+            && broker.IsInProcess(station.Address))
+        {
+            station.HeardMs = nowMs;
+        }
+
+        return station.Online && nowMs <= SilentFromMs(station);
+    }
 
     public EvseShown Shown(EvseId evse)
     {

@@ -18,7 +18,7 @@ namespace Tomada.Node.Handlers.Stations;
 internal sealed class StationHandler(
     HandlerLedger ledger, DeviceBroker broker, Submitter submitter, TimeProvider wall)
 {
-    private readonly StationBook _stations = new(ledger, wall);
+    private readonly StationBook _stations = new(ledger, broker, wall);
     private readonly LegBook _legs = new(wall);
     private readonly LegAnswers _answers = new(submitter);
     private readonly MovedLegs _moved = new(broker, wall);
