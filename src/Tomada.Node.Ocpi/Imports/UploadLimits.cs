@@ -32,6 +32,10 @@ public static class UploadLimits
     /// warns about a longer one.</summary>
     public const int SheetSiteMeters = 250;
 
+    /// <summary>The distance of a location from the middle of the company's locations in its city,
+    /// in meters. A preview warns about a longer one.</summary>
+    public const int SheetCityMeters = 50_000;
+
     /// <summary>Times that an import submits a record that enters no block.</summary>
     public const int ImportAttemptsMax = 3;
 

@@ -87,6 +87,7 @@ internal sealed class Workbook
         }
     }
 
+    /// <summary>Keeps outer spaces, so that they count toward the limit.</summary>
     private static string TextOf(IExcelDataReader row, int column) => row.GetValue(column) switch
     {
         null => row.GetCellError(column) switch
@@ -98,7 +99,7 @@ internal sealed class Workbook
         double number => TextOf(number, row.GetNumberFormatString(column) ?? ""),
         DateTime time => time.ToString(
             time == time.Date ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture),
-        var value => (Convert.ToString(value, CultureInfo.InvariantCulture) ?? "").Trim()
+        var value => (Convert.ToString(value, CultureInfo.InvariantCulture) ?? "")
             .Replace('\t', ' ').ReplaceLineEndings($"{LineBreak}"),
     };
 

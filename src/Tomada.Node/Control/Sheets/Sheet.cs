@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using CsvHelper;
 using Tomada.Node.Common;
 using Tomada.Node.Imports;
@@ -6,7 +7,7 @@ using Tomada.Node.Roaming.Cards;
 namespace Tomada.Node.Control.Sheets;
 
 /// <summary>A spreadsheet of stations or of drivers. Its header decides which it is.</summary>
-internal sealed class Sheet
+internal sealed partial class Sheet
 {
     private static readonly Dictionary<string, SheetColumn> s_stations =
         SheetColumn.ByKey(StationColumns.All);
@@ -21,6 +22,7 @@ internal sealed class Sheet
         new(ReferenceEqualityComparer.Instance);
 
     private string[] _header = [];
+    private int _rowCount;
 
     /// <exception cref="ControlProblemException">The file is not such a table.</exception>
     public Sheet(byte[] file)
@@ -44,7 +46,7 @@ internal sealed class Sheet
 
     public List<SheetRow> Rows { get; } = [];
 
-    /// <summary>The rows whose values do not fit the header.</summary>
+    /// <summary>The rows that do not fit the header, and the cells with a formula error.</summary>
     public List<InvalidCellException> Problems { get; } = [];
 
     /// <summary>The headings of the unknown columns that have values.</summary>
@@ -57,8 +59,12 @@ internal sealed class Sheet
     private static SheetColumn? ColumnOf(string heading, bool hasStations) =>
         (hasStations ? s_stations : s_drivers).GetValueOrDefault(SheetColumn.KeyOf(heading));
 
-    private static string Clean(string value) => CsvText.Unwrap(value.Trim())
-        .Replace('\u00A0', ' ').Replace('\t', ' ');
+    private static string Clean(string value) => FormulaError().IsMatch(value)
+        ? value
+        : CsvText.Unwrap(value.Trim()).Replace('\u00A0', ' ').Replace('\t', ' ');
+
+    [GeneratedRegex(@"^#(N/[AD]|NV|(REF|DIV/?0|N[UÚ]M|NUL[LO]|N[AO]ME|VALUE|VALOR)[!?])$")]
+    private static partial Regex FormulaError();
 
     /// <summary>A title may look like a header with one column, so the fullest one is taken.
     /// </summary>
@@ -167,7 +173,7 @@ internal sealed class Sheet
 
     private void ReadRow(string[] values, int line)
     {
-        if (Rows.Count + Problems.Count == UploadLimits.SheetRowsMax)
+        if (++_rowCount > UploadLimits.SheetRowsMax)
         {
             throw ControlProblem.BadRequest(
                 $"The file has more than {UploadLimits.SheetRowsMax} rows. Split it into parts.",
@@ -187,6 +193,16 @@ internal sealed class Sheet
             from index in Enumerable.Range(0, last + 1)
             where values[index].Length > 0 && !_indexes.ContainsValue(index)
             select _header[index] is "" ? $"{index + 1}" : ControlProblem.Shorten(_header[index]));
-        Rows.Add(new SheetRow(line, values, _indexes));
+        SheetRow row = new(line, values, _indexes);
+        Rows.Add(row);
+
+        // Reading a failed lookup as empty would choose a default, such as "not blocked".
+        if (_indexes.Keys.Select(x => row[x]).FirstOrDefault(x => FormulaError().IsMatch(x.Value))
+            is { } failed)
+        {
+            Problems.Add(failed.Invalid(
+                "This cell's formula has failed. Correct it, enter the value, or empty the cell.",
+                "A fórmula desta célula falhou. Corrija-a, digite o valor ou esvazie a célula."));
+        }
     }
 }

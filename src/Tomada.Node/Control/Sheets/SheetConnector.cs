@@ -7,12 +7,12 @@ namespace Tomada.Node.Control.Sheets;
 /// <summary>Reads a connector's plug, current and power, as people name them.</summary>
 internal sealed class SheetConnector(Edition edition, SheetReport report)
 {
+    /// <summary>32 A at 230 V, and some tolerance.</summary>
+    public const int OnePhaseWMax = 7_500;
+
     private const int WPerKw = 1_000;
     private const int PowerKwMax = 4_000;
     private const int AcWMax = 50_000;
-
-    /// <summary>32 A at 230 V, and some tolerance.</summary>
-    private const int OnePhaseWMax = 7_500;
 
     private static readonly Dictionary<ConnectorStandard, string> s_usual = new()
     {
@@ -21,7 +21,12 @@ internal sealed class SheetConnector(Edition edition, SheetReport report)
         [ConnectorStandard.Iec62196T2] = "Type 2",
         [ConnectorStandard.Iec62196T1] = "Type 1",
         [ConnectorStandard.SaeJ3400] = "NACS",
+        [ConnectorStandard.Chademo] = "CHAdeMO",
         [ConnectorStandard.DomesticF] = "Schuko",
+        [ConnectorStandard.Iec60309Single16] = "CEE 16 A",
+        [ConnectorStandard.Iec60309Three16] = "CEE 3x16 A",
+        [ConnectorStandard.Iec60309Three32] = "CEE 3x32 A",
+        [ConnectorStandard.Iec60309Three64] = "CEE 3x63 A",
     };
 
     public static bool IsDc(ConnectorStandard standard) => standard
@@ -30,7 +35,8 @@ internal sealed class SheetConnector(Edition edition, SheetReport report)
 
     public static string Describe(Connector connector) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{NameOf(connector.Standard)} ({connector.MaxPowerW / 1_000m} kW)");
+        $"{NameOf(connector.Standard)} ({NameOf(connector.PowerType)}, "
+        + $"{connector.MaxPowerW / 1_000m} kW)");
 
     /// <summary>Returns null if the row names no plug.</summary>
     public ConnectorStandard? ReadPlug(SheetRow row, PutLocation at)
@@ -41,8 +47,15 @@ internal sealed class SheetConnector(Edition edition, SheetReport report)
             return null;
         }
 
-        if (SheetPlugs.Find(cell.Value, SheetZones.IsInEurope(at.TimeZone)) is not { } standard
-            || !(standard.IsOriginal() || edition.DescribesEvsesFully))
+        ConnectorStandard? found = SheetPlugs.Find(cell.Value, at.TimeZone, ReadWatts(row));
+        if (found is null && SheetPlugs.IsBareCcs(cell.Value))
+        {
+            throw cell.Invalid(
+                "Outside Europe, CCS can be either of two plugs. Write CCS1 or CCS2.",
+                "Fora da Europa, CCS pode ser um de dois plugues. Escreva CCS1 ou CCS2.");
+        }
+
+        if (found is not { } standard || !(standard.IsOriginal() || edition.DescribesEvsesFully))
         {
             throw cell.Invalid(
                 "Use CCS2, Type 2, CHAdeMO or another OCPI plug that your network supports.",
@@ -59,34 +72,65 @@ internal sealed class SheetConnector(Edition edition, SheetReport report)
         return standard;
     }
 
-    public static Connector Read(
-        SheetRow row, ConnectorStandard? plug, int number, Connector? known)
+    public Connector Read(SheetRow row, ConnectorStandard? plug, int number, Connector? known)
     {
         SheetCell power = row[StationColumns.Power];
         ConnectorStandard standard =
             plug ?? known?.Standard ?? throw row[StationColumns.Plug].Missing();
-
-        // If the row and its plug both have a power, both limit the charge.
-        SheetCell named = row[StationColumns.Plug];
-        int?[] given =
-        [
-            ReadWatts(power with { Value = SheetPlugs.PlainPower(power.Value) }),
-            ReadWatts(named with { Value = SheetPlugs.PowerIn(named.Value) ?? "" }),
-        ];
-        int watts = given.Min() ?? known?.MaxPowerW ?? throw power.Missing();
-        PowerType? usual = known?.Standard == standard && known.MaxPowerW == watts
-            ? known.PowerType
-            : UsualCurrent(standard, watts);
-        PowerType type = ReadCurrent(row[StationColumns.Current], usual);
-        if (given.Min() is not null && type != PowerType.Dc && watts > AcWMax)
+        int? given = ReadWatts(row);
+        int watts = given ?? known?.MaxPowerW ?? throw power.Missing();
+        if (given > OnePhaseWMax && IsDomestic(standard))
         {
-            throw power.Invalid(
-                "This is too much for an AC plug. Enter the power in kW, or correct the plug.",
-                "Isso é demais para um plugue AC. Informe a potência em kW ou corrija o plugue.");
+            throw TooMuch(power);
+        }
+
+        // Only a new power on one phase can show that the stored current is outdated.
+        PowerType? usual = known?.Standard == standard
+            && (known.MaxPowerW == watts || known.PowerType != PowerType.Ac1Phase)
+                ? known.PowerType
+                : UsualCurrent(standard, watts);
+        PowerType type = ReadCurrent(row[StationColumns.Current], usual);
+        if (given > AcWMax && type != PowerType.Dc)
+        {
+            throw TooMuch(power);
+        }
+
+        if (usual is not null && (usual == PowerType.Dc) != (type == PowerType.Dc))
+        {
+            report.Warn(
+                row.Line,
+                "The current is unusual for this plug. Check whether it is AC or DC.",
+                "A corrente é incomum para este plugue. Confira se ela é AC ou DC.");
         }
 
         return new Connector(number, standard, type, watts, known?.Tariff);
     }
+
+    /// <summary>If the row and its plug both have a power, both limit the charge.</summary>
+    public static int? ReadWatts(SheetRow row)
+    {
+        (SheetCell power, SheetCell plug) = (row[StationColumns.Power], row[StationColumns.Plug]);
+        int?[] given =
+        [
+            ReadWatts(power with { Value = SheetPlugs.PlainPower(power.Value) }),
+            ReadWatts(plug with { Value = SheetPlugs.PowerIn(plug.Value) ?? "" }),
+        ];
+        return given.Min();
+    }
+
+    private static bool IsDomestic(ConnectorStandard standard) =>
+        standard is >= ConnectorStandard.DomesticA and <= ConnectorStandard.DomesticO;
+
+    private static InvalidCellException TooMuch(SheetCell power) => power.Invalid(
+        "This is too much for this AC plug. Enter the power in kW, or correct the plug.",
+        "Isso é demais para este plugue AC. Informe a potência em kW ou corrija o plugue.");
+
+    private static string NameOf(PowerType type) => type switch
+    {
+        PowerType.Ac1Phase => "AC1",
+        PowerType.Ac3Phase => "AC3",
+        _ => ConnectorStandards.OcpiName(type),
+    };
 
     private static string NameOf(ConnectorStandard standard) =>
         s_usual.GetValueOrDefault(standard) ?? ConnectorStandards.OcpiName(standard);
@@ -102,6 +146,8 @@ internal sealed class SheetConnector(Edition edition, SheetReport report)
         _ when IsDc(standard) => PowerType.Dc,
         ConnectorStandard.Iec62196T2 or ConnectorStandard.GbtAc when watts > OnePhaseWMax =>
             PowerType.Ac3Phase,
+        >= ConnectorStandard.Iec60309Three16 and <= ConnectorStandard.Iec60309Three64 =>
+            PowerType.Ac3Phase,
         ConnectorStandard.Iec62196T1 => PowerType.Ac1Phase,
         _ => watts > OnePhaseWMax ? null : PowerType.Ac1Phase,
     };
@@ -112,8 +158,9 @@ internal sealed class SheetConnector(Edition edition, SheetReport report)
         "acdc" when usual is { } type => type,
         "ac" or "ca" when usual is { } type and not PowerType.Dc => type,
         "dc" or "cc" => PowerType.Dc,
-        "ac1" or "ac1phase" or "monofasica" or "monofasico" => PowerType.Ac1Phase,
-        "ac3" or "ac3phase" or "trifasica" or "trifasico" => PowerType.Ac3Phase,
+        "ac1" or "ac1phase" or "acsinglephase" or "monofasica" or "monofasico" =>
+            PowerType.Ac1Phase,
+        "ac3" or "ac3phase" or "acthreephase" or "trifasica" or "trifasico" => PowerType.Ac3Phase,
         _ => throw cell.Invalid(
             "Use DC, AC1 for one phase, or AC3 for three.",
             "Use DC, AC1 para monofásica ou AC3 para trifásica."),

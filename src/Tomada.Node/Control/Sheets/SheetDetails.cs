@@ -61,8 +61,8 @@ internal sealed class SheetDetails(
     {
         (SheetCell own, SheetCell evse) =
             (row[StationColumns.OfficialId], row[StationColumns.Evse]);
-        bool isMarked = evse.Value.Contains('*', StringComparison.Ordinal) || evse.Value
-            .StartsWith($"{self.CountryCode}{self.PartyId}", StringComparison.OrdinalIgnoreCase);
+        bool isMarked =
+            evse.Value.Contains('*', StringComparison.Ordinal) || HasOwnPrefix(evse.Value);
         return own.IsEmpty && isMarked && SiteField.OfficialId.Parse(evse.Value) is not null
             ? evse
             : own;
@@ -75,6 +75,9 @@ internal sealed class SheetDetails(
     private static bool ResemblesOfficialId(string name) =>
         name.Contains('*', StringComparison.Ordinal)
         || SiteField.OfficialId.Parse(name.Replace('-', '*')) == name.Replace('-', '*');
+
+    private bool HasOwnPrefix(string id) =>
+        id.StartsWith($"{self.CountryCode}{self.PartyId}", StringComparison.OrdinalIgnoreCase);
 
     private string Read(SheetCell cell, SiteField kind, LocationId id, EvseId? evse)
     {
@@ -100,6 +103,16 @@ internal sealed class SheetDetails(
         if (report.Count("DETAILS", stored is null, stored != value))
         {
             Add(cell, new SiteEdit(id, kind, value, evse));
+        }
+
+        if (evse is not null && stored != value && !HasOwnPrefix(cell.Key))
+        {
+            report.Warn(
+                cell.Line,
+                $"The official ID begins with the code of another operator than {self}. Check that "
+                + "this code is yours too.",
+                $"O ID oficial começa com o código de uma operadora diferente de {self}. Confira "
+                + "se esse código também é seu.");
         }
 
         return $" · {value}";

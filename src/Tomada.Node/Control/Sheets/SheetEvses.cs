@@ -77,7 +77,7 @@ internal sealed class SheetEvses(
                     $"Um EVSE tem até {LedgerLimits.ConnectorsMax} conectores. Use outro ID.");
             }
 
-            Connector read = SheetConnector.Read(each.Row, each.Plug, number, stored);
+            Connector read = _connectors.Read(each.Row, each.Plug, number, stored);
             connectors =
                 [.. connectors.Where(x => x != stored).Append(read).OrderBy(x => x.Number)];
         }

@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
 using Tomada.Ledger;
 using Tomada.Node.Imports;
 using Tomada.Node.Roaming.Cards;
@@ -7,7 +9,7 @@ using Tomada.Routing;
 namespace Tomada.Node.Control.Sheets;
 
 /// <summary>Finds or creates the location of each station in a spreadsheet.</summary>
-internal sealed class SheetLocations
+internal sealed partial class SheetLocations
 {
     /// <summary>Leaves room in an ID for a number that makes it unique.</summary>
     public const int StemMax = 34;
@@ -48,12 +50,16 @@ internal sealed class SheetLocations
 
     public List<PutLocation> Changes { get; } = [];
 
+    public static string Describe(PutLocation at) =>
+        $"{at.Name}, {at.Address}, {at.City} · {Describe(at.LatitudeE6, at.LongitudeE6)} · "
+        + at.TimeZone;
+
     /// <param name="rows">The rows of one station.</param>
     /// <param name="present">The location of its published EVSEs, if it has any.</param>
     public PutLocation Read(SheetRow[] rows, LocationId? present)
     {
         Func<SheetColumn, SheetCell> cell = column => CellOf(rows, column, present is null);
-        PutLocation location = Apply(Identify(cell, present), cell, rows[0].Line);
+        PutLocation location = Apply(Identify(cell, present), cell, rows[0]);
         foreach (SheetRow row in rows)
         {
             GeoPoint own = new(
@@ -73,6 +79,50 @@ internal sealed class SheetLocations
         return location;
     }
 
+    /// <summary>Finds a lost minus sign or a wrong digit that stays within the country.</summary>
+    public void CheckCities()
+    {
+        ILookup<string, PutLocation> changed = Changes.ToLookup(CityOf);
+        foreach (IGrouping<string, PutLocation> city in _state.Locations.Values
+            .Where(each => each.Location.Company == _self && !_read.ContainsKey(each.Location))
+            .Concat(_read.Values.Select(each => each.Location)).GroupBy(CityOf))
+        {
+            GeoPoint middle =
+                new(Median(city, x => x.LatitudeE6), Median(city, x => x.LongitudeE6));
+            foreach (PutLocation far in changed[city.Key]
+                .Where(each => PointOf(each).DistanceM(middle) > UploadLimits.SheetCityMeters))
+            {
+                _report.Warn(
+                    _read[far.Location].Line,
+                    "The position is far from your other locations in its city. Check its digits "
+                    + "and minus signs.",
+                    "A posição fica longe dos seus outros locais nessa cidade. Confira os dígitos "
+                    + "e os sinais de menos.");
+            }
+        }
+
+        static string CityOf(PutLocation at) => SheetColumn.KeyOf(at.City);
+    }
+
+    private static int Median(IEnumerable<PutLocation> locations, Func<PutLocation, int> degrees)
+    {
+        int[] all = [.. locations.Select(degrees).Order()];
+        return (all[(all.Length - 1) / 2] + all[all.Length / 2]) / 2;
+    }
+
+    private static string Describe(int latitudeE6, int longitudeE6) => string.Create(
+        CultureInfo.InvariantCulture, $"{latitudeE6 / 1e6m}, {longitudeE6 / 1e6m}");
+
+    /// <summary>Returns the position as a text, or null if the rows have none.</summary>
+    private static string? PositionOf(Func<SheetColumn, SheetCell> cell)
+    {
+        (SheetCell north, SheetCell east) =
+            (cell(StationColumns.Latitude), cell(StationColumns.Longitude));
+        return north.IsEmpty || east.IsEmpty
+            ? null
+            : Describe(Degrees(north, 90, null), Degrees(east, 180, null));
+    }
+
     private static GeoPoint PointOf(PutLocation at) => new(at.LatitudeE6, at.LongitudeE6);
 
     private static int Degrees(SheetCell angle, int max, int? stored) =>
@@ -80,8 +130,8 @@ internal sealed class SheetLocations
             ? (int)Math.Round(degrees * Micro)
             : stored ?? throw angle.Missing();
 
-    /// <summary>The first position counts. In a file without names, a new station's address is the
-    /// name of its location.</summary>
+    /// <summary>The first position counts. In a file without names, a new station's address, or
+    /// else its position, is the name of its location.</summary>
     private static SheetCell CellOf(SheetRow[] rows, SheetColumn column, bool isNew)
     {
         if (column == StationColumns.Latitude || column == StationColumns.Longitude)
@@ -89,15 +139,26 @@ internal sealed class SheetLocations
             return (Array.Find(rows, row => !row[column].IsEmpty) ?? rows[0])[column];
         }
 
-        bool isUnnamed = column == StationColumns.Location && isNew && !rows[0].Has(column);
-        return SheetCell.Shared(rows, isUnnamed ? StationColumns.Address : column);
+        if (column != StationColumns.Location || !isNew || rows[0].Has(column))
+        {
+            return SheetCell.Shared(rows, column);
+        }
+
+        SheetCell address = SheetCell.Shared(rows, StationColumns.Address);
+        return address.IsEmpty && rows[0].Has(address.Column)
+            ? address with { Value = PositionOf(each => CellOf(rows, each, isNew)) ?? "" }
+            : address;
     }
 
-    private PutLocation Apply(LocationId id, Func<SheetColumn, SheetCell> cell, int line)
+    /// <summary>Matches the last part of an address, with or without a postcode.</summary>
+    [GeneratedRegex(@",[\s0-9-]*(\p{L}[^0-9,]*)$")]
+    private static partial Regex CityAtEnd();
+
+    private PutLocation Apply(LocationId id, Func<SheetColumn, SheetCell> cell, SheetRow row)
     {
         if (_read.TryGetValue(id, out (PutLocation Location, int Line) first))
         {
-            PutLocation again = Overlay(id, first.Location, cell);
+            PutLocation again = Overlay(id, first.Location, cell, row);
             SheetColumn? differing = s_fields
                 .Where(each => !each.Of(again).Equals(each.Of(first.Location)))
                 .Select(each => each.Column).FirstOrDefault();
@@ -107,7 +168,7 @@ internal sealed class SheetLocations
         }
 
         PutLocation? published = _state.Locations.GetValueOrDefault(id);
-        PutLocation wanted = Overlay(id, published, cell);
+        PutLocation wanted = Overlay(id, published, cell, row);
         if (wanted.TimeZone != published?.TimeZone && _state.Of(Tables.Booked).ContainsKey(id))
         {
             throw cell(StationColumns.Zone).Invalid(
@@ -115,12 +176,20 @@ internal sealed class SheetLocations
                 "O fuso não pode mudar enquanto o local tiver reservas. Deixe-o em branco.");
         }
 
-        _read[id] = (wanted, line);
+        _read[id] = (wanted, row.Line);
         Index(wanted);
-        _zones.Check(line, wanted.TimeZone, PointOf(wanted));
+        _zones.Check(row.Line, wanted.TimeZone, PointOf(wanted));
         if (_report.Count("LOCATIONS", published is null, wanted != published))
         {
             Changes.Add(wanted);
+        }
+
+        if (published is not null && wanted != published)
+        {
+            string change = $"{Describe(published)} → {Describe(wanted)}";
+            _report.Warn(
+                row.Line, $"A published location changes: {change}",
+                $"Um local publicado é alterado: {change}");
         }
 
         return wanted;
@@ -183,14 +252,46 @@ internal sealed class SheetLocations
         }
     }
 
-    private PutLocation Overlay(
-        LocationId id, PutLocation? known, Func<SheetColumn, SheetCell> cell)
+    /// <summary>A missing column stays an error, because its heading may be unknown.</summary>
+    private string? FindAddress(Func<SheetColumn, SheetCell> cell, SheetRow row)
     {
+        if (!row.Has(StationColumns.Address) || PositionOf(cell) is not { } position)
+        {
+            return null;
+        }
+
+        _report.Warn(
+            row.Line,
+            "The location has no address, so drivers see its position instead. Enter the address.",
+            "O local não tem endereço, e os motoristas verão a posição dele. Informe o endereço.");
+        return position;
+    }
+
+    private string? FindCity(string address, SheetRow row)
+    {
+        if (row.Has(StationColumns.City) || CityAtEnd().Match(address) is not { Success: true } end)
+        {
+            return null;
+        }
+
+        _report.Warn(
+            row.Line,
+            "The end of the address is read as the city. Check it below, or add the column City.",
+            "O fim do endereço é lido como a cidade. Confira-a abaixo ou inclua a coluna Cidade.");
+        return end.Groups[1].Value;
+    }
+
+    private PutLocation Overlay(
+        LocationId id, PutLocation? known, Func<SheetColumn, SheetCell> cell, SheetRow row)
+    {
+        string name = Text(StationColumns.Location, () => known?.Name);
+        string address =
+            Text(StationColumns.Address, () => known?.Address ?? FindAddress(cell, row));
         PutLocation wanted = new(
             id,
-            Text(cell(StationColumns.Location), known?.Name),
-            Text(cell(StationColumns.Address), known?.Address),
-            Text(cell(StationColumns.City), known?.City),
+            name,
+            address,
+            Text(StationColumns.City, () => known?.City ?? FindCity(address, row)),
             Degrees(cell(StationColumns.Latitude), 90, known?.LatitudeE6),
             Degrees(cell(StationColumns.Longitude), 180, known?.LongitudeE6),
             "",
@@ -203,7 +304,7 @@ internal sealed class SheetLocations
                 : _zones.Read(zone, PointOf(wanted)),
         };
 
-        static string Text(SheetCell text, string? stored) =>
-            text.Text(LedgerLimits.TextMax) ?? stored ?? throw text.Missing();
+        string Text(SheetColumn column, Func<string?> otherwise) =>
+            cell(column).Text(LedgerLimits.TextMax) ?? otherwise() ?? throw cell(column).Missing();
     }
 }

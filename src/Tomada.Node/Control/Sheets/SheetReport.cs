@@ -113,7 +113,7 @@ internal sealed class SheetReport(Sheet sheet, bool isPortuguese)
     };
 
     private IEnumerable<InvalidCellException[]> GroupProblems() =>
-        from problem in _problems
+        from problem in _problems.DistinctBy(each => (each.Cell.Line, each.Cell.Column))
         let cell = problem.Cell
         orderby cell.Line
         group problem by (cell.Column, cell.Column.IsSecret ? "" : cell.Value, problem.Message)

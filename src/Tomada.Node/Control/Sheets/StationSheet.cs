@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -51,6 +50,7 @@ internal sealed class StationSheet
                 each => (each.Id.Value.ToUpperInvariant(), each.Id.IsEmpty ? each.Row.Line : 0),
                 each => each.Row),
             rows => Read([.. rows]));
+        Locations.CheckCities();
     }
 
     public SheetLocations Locations { get; }
@@ -79,11 +79,6 @@ internal sealed class StationSheet
                 "Informe a identidade OCPP, que tem uma letra ou um dígito.");
         }
     }
-
-    private static string Describe(PutLocation at) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{at.Name}, {at.Address}, {at.City} · {at.LatitudeE6 / 1e6m}, {at.LongitudeE6 / 1e6m} · "
-        + $"{at.TimeZone}");
 
     private static string Describe(PutEvse evse) =>
         $"{evse.Label ?? evse.Evse.Name} · "
@@ -115,13 +110,14 @@ internal sealed class StationSheet
         int before = _report.Changes;
         PutLocation location = Locations.Read(rows, present);
         _unread.Remove(place);
-        List<string> details = [Describe(location) + Details.ReadLocation(rows, location.Location)];
+        List<string> details =
+            [SheetLocations.Describe(location) + Details.ReadLocation(rows, location.Location)];
         _report.ReadEach(evses, own =>
         {
             ChargerEvse? old = served.FirstOrDefault(each => each.Id == own[0].Evse);
             (PutEvse evse, ChargerEvse now) = _evses.Read(own, location, key, old);
             served = old is null ? served.Add(now) : served.Replace(old, now);
-            CompareEvse(station, evse);
+            CompareEvse(station, evse, own[0].Row.Line);
             details.Add(Describe(evse) + Details.ReadEvse(own, location.Location));
         });
         CompareStation(
@@ -130,7 +126,7 @@ internal sealed class StationSheet
         _report.Show(identity.Line, id, [.. details], known is null, _report.Changes > before);
     }
 
-    private void CompareEvse(string station, PutEvse wanted)
+    private void CompareEvse(string station, PutEvse wanted, int line)
     {
         PutEvse? published = _state.Evses.GetValueOrDefault(wanted.Evse) is
         { IsWithdrawn: false } known ? known.Published : null;
@@ -144,8 +140,9 @@ internal sealed class StationSheet
         if (published is not null && published.Tariff != wanted.Tariff)
         {
             _report.Warn(
-                "Some published charge points get another tariff.",
-                "Alguns pontos de recarga publicados passam a usar outra tarifa.");
+                line,
+                "A published charge point gets another tariff.",
+                "Um ponto de recarga publicado passa a usar outra tarifa.");
         }
     }
 
@@ -161,15 +158,17 @@ internal sealed class StationSheet
         if (known is not null && password is not null)
         {
             _report.Warn(
-                "Some existing stations get another password. Enter it in them too.",
-                "Algumas estações existentes recebem outra senha. Informe-a nelas também.");
+                cell.Line,
+                "An existing station gets another password. Enter it in the station too.",
+                "Uma estação existente recebe outra senha. Informe-a também na estação.");
         }
 
         if (password?.Length < OcppPasswordMin)
         {
             _report.Warn(
-                $"Some passwords have fewer than {OcppPasswordMin} characters. Change them soon.",
-                $"Algumas senhas têm menos de {OcppPasswordMin} caracteres. Troque-as em breve.");
+                cell.Line,
+                $"The password has fewer than {OcppPasswordMin} characters. Change it soon.",
+                $"A senha tem menos de {OcppPasswordMin} caracteres. Troque-a em breve.");
         }
 
         if (known is null)

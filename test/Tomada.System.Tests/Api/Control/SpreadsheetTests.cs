@@ -285,7 +285,7 @@ public sealed class SpreadsheetTests : IAsyncLifetime
 
         const string Weaker = "Station,Connector,Plug,kW\nA,1,CHAdeMO,25";
         Assert.Contains(
-            "CCS2 (50 kW), CHADEMO (25 kW)", (await PreviewAsync(Weaker)).Rows[0].Details[1]);
+            "CCS2 (DC, 50 kW), CHAdeMO (DC, 25 kW)", await PlugsAsync(Weaker));
         await RejectAsync("Station,Connector,kW\nA,1,25", 2, "Plug");
     }
 
@@ -367,6 +367,135 @@ public sealed class SpreadsheetTests : IAsyncLifetime
         Assert.Equal(["ID"], (await PreviewAsync("ID,Name,Card\n12345678,Ana,CAFE")).OtherColumns);
         await RejectAsync("Name,Card,Active\nAna,CAFE01,✓\nBia,CAFE02,", 3, "Active");
     }
+
+    [Fact]
+    public async Task Industrial_and_domestic_plugs_are_decided_by_the_power_and_the_country()
+    {
+        (string Plug, string Kw, string Meaning)[] cells =
+        [
+            ("Industrial", "3.68", "CEE 16 A (AC1, 3.68 kW)"),
+            ("CEE Rot 11 kW", "", "CEE 3x16 A (AC3, 11 kW)"),
+            ("IEC 60309", "22", "CEE 3x32 A (AC3, 22 kW)"),
+            ("CEE red 32A", "7", "CEE 3x32 A (AC3, 7 kW)"),
+            ("CEE 7/4", "2.3", "Schuko (AC1, 2.3 kW)"),
+            ("Tomada doméstica", "2.2", "DOMESTIC_N (AC1, 2.2 kW)"),
+        ];
+        foreach ((string plug, string kw, string meaning) in cells)
+        {
+            string file = Columns + $"A,{Mall},1,{plug},{kw}";
+            Assert.Contains(meaning, await PlugsAsync(file));
+            Assert.StartsWith("Row 2:", await WarningAsync(file, "is read as"));
+        }
+
+        await RejectAsync(Columns + $"A,{Mall},1,CEE,7.4", 2, "Plug");
+        await RejectAsync(Columns + $"A,{Mall},1,CEE blue,11", 2, "Plug");
+        await RejectAsync(Columns + $"A,{Mall},1,Schuko,22", 2, "kW");
+    }
+
+    [Fact]
+    public async Task The_current_of_a_row_does_not_silently_contradict_a_plug()
+    {
+        const string Row = $"Station,Location,Address,City,Lat,Lon,Plug,kW,Current\nA,{Mall},";
+
+        Assert.DoesNotContain("Type 2 (DC", await PlugsAsync(Row + "CCS2+Type 2 22 kW,50,DC"));
+        Assert.StartsWith("Row 2:", await WarningAsync(Row + "CCS2,50,AC3", "unusual"));
+        Assert.StartsWith("Row 2:", await WarningAsync(Row + "Type 2,22,DC", "unusual"));
+    }
+
+    [Fact]
+    public async Task A_lower_power_keeps_the_stored_phases()
+    {
+        await ImportAsync(Columns + $"A,{Mall},1,Type 2,22");
+        await ImportAsync("Station,kW\nA,7");
+
+        Assert.Equal("", await ChangesAsync("Station,Current\nA,AC3"));
+    }
+
+    [Fact]
+    public async Task The_position_stands_in_for_an_empty_address_with_a_warning()
+    {
+        const string File = """
+            Station,Address,City,Lat,Lon,Plug,kW
+            A,,Salvador,-12.97,-38.51,CCS2,60
+            B,,Salvador,-12.97,-38.51,CCS2,60
+            C,,Salvador,-12.9,-38.4,CCS2,60
+            """;
+        Assert.Equal("LOCATIONS 2+0, EVSES 3+0, STATIONS 3+0", await ChangesAsync(File));
+        Assert.StartsWith("Rows 2, 4:", await WarningAsync(File, "no address"));
+        await RejectAsync(
+            "Station,Location,City,Lat,Lon,Plug,kW\nA,Mall,Salvador,-12.9,-38.4,CCS2,60", 2,
+            "Address");
+
+        await ImportAsync(File);
+        Assert.Equal("", await ChangesAsync(File));
+    }
+
+    [Fact]
+    public async Task Without_a_column_of_cities_an_address_can_end_with_one()
+    {
+        const string Row = "Station;Location;Lat;Lon;Plug;kW;Address\nA;Mall;-12.9;-38.4;CCS2;60;";
+        const string File = Row + "Rua Chile, 10, 40020-000 Salvador";
+
+        Assert.StartsWith("Row 2:", await WarningAsync(File, "as the city"));
+        Assert.Contains("Salvador, Salvador ·", (await PreviewAsync(File)).Rows[0].Details[0]);
+        await RejectAsync(Row + "BR-324, km 12", 2, "City");
+    }
+
+    [Fact]
+    public async Task A_changed_location_is_named_with_its_old_values()
+    {
+        await ImportAsync(Columns + $"A,{Mall},1,CCS2,60");
+
+        Assert.Matches(
+            "^Row 2: .*Mall, Road 1.*→.*Mall, Road 2",
+            await WarningAsync("Station,Location,Address\nA,Mall,Road 2", "→"));
+    }
+
+    [Fact]
+    public async Task A_position_far_from_the_rest_of_its_city_is_named()
+    {
+        const string Published = Columns + """
+            A,A,Road,Manaus,-3.10,-60.02,1,CCS2,60
+            B,B,Road,Manaus,-3.05,-60.00,1,CCS2,60
+            """;
+        const string Lost = "\nC,C,Road,Manaus,3.11,-60.03,1,CCS2,60";
+
+        Assert.StartsWith("Row 4:", await WarningAsync(Published + Lost, "its city"));
+        await ImportAsync(Published);
+        Assert.StartsWith("Row 3:", await WarningAsync(Columns + Lost, "its city"));
+    }
+
+    [Fact]
+    public async Task Short_passwords_and_the_IDs_of_other_operators_are_named()
+    {
+        Assert.StartsWith("Row 4:", await WarningAsync(Stations, "fewer than 16"));
+        Assert.StartsWith(
+            "Row 3:",
+            await WarningAsync(
+                Columns + $"A,{Mall},1,CCS2,60,BR*AAA*E1\nB,{Mall},1,CCS2,60,BR*XYZ*E1",
+                "another operator"));
+    }
+
+    [Fact]
+    public async Task A_formula_error_and_an_ambiguous_CCS_have_their_own_remedies()
+    {
+        (string File, string Remedy)[] cases =
+        [
+            (Columns + $"A,{Mall},1,CCS,60", "CCS1 or CCS2"),
+            (Columns + $"A,{Mall},1,#N/A,60", "formula"),
+            (Columns + "A,#REF!,Road 1,Salvador,-12.97,-38.51,1,CCS2,60", "formula"),
+            ("Name,Card,Blocked\nAna,CAFE01,#N/D", "formula"),
+        ];
+        foreach ((string file, string remedy) in cases)
+        {
+            Assert.Contains(remedy, Assert.Single((await PreviewAsync(file)).Problems).Remedy);
+        }
+
+        Assert.Empty((await PreviewAsync("Name,Notes\nAna,#N/A")).Problems);
+    }
+
+    private async Task<string> PlugsAsync(string file) =>
+        string.Concat(Assert.Single((await PreviewAsync(file)).Rows).Details);
 
     private async Task<string> WarningAsync(string file, string words) => Assert.Single(
         (await PreviewAsync(file)).Warnings, x => x.Contains(words, StringComparison.Ordinal));

@@ -51,10 +51,10 @@ public sealed class SheetReadingTests
     [Theory]
     [InlineData("IEC_62196_T2", "Typ 2|Type-2|Tipo 2|T2|MENNEKES.M|Type 2 Mennekes (IEC62196)")]
     [InlineData("IEC_62196_T1", "Type 1|T1|J1772|SAE J-1772|IEC 62196-2 Type 1")]
-    [InlineData("IEC_62196_T2_COMBO", "CCS2|CCS Combo 2|Combo Typ 2|Type 2 CCS|CCS (Tipo 2)")]
+    [InlineData("IEC_62196_T2_COMBO", "CCS2|CCS-II|Combo 2|Combo Typ 2|Type 2 CCS|CCS (Tipo 2)")]
     [InlineData("IEC_62196_T1_COMBO", "CCS 1|J1772COMBO|CCS Type 1|Combo 1|IEC_62196_T1_COMBO")]
     [InlineData("CHADEMO", "CHAdeMO|JEVS G105 (CHAdeMO) DC")]
-    [InlineData("DOMESTIC_F", "Schuko|Type F")]
+    [InlineData("DOMESTIC_F", "Schuko|Type F|CEE 7/4|domestic Schuko")]
     [InlineData("DOMESTIC_G", "3-pin Type G (BS1363)")]
     [InlineData("IEC_62196_T3C", "Type 3C")]
     [InlineData("GBT_DC", "GB/T DC|GBT_DC")]
@@ -72,14 +72,14 @@ public sealed class SheetReadingTests
 
             Assert.Equal(
                 (name, plug is null ? null : ConnectorStandards.Find(plug)),
-                (name, SheetPlugs.Find(name, isInEurope: false)));
+                (name, SheetPlugs.Find(name, "America/Bahia")));
         }
     }
 
     [Fact]
     public void Every_OCPI_name_is_its_own_plug() => Assert.All(
         ConnectorStandards.Names,
-        name => Assert.Equal(ConnectorStandards.Find(name), SheetPlugs.Find(name, false)));
+        name => Assert.Equal(ConnectorStandards.Find(name), SheetPlugs.Find(name, "")));
 
     [Theory]
     [InlineData("Schuko 2,3 kW", 1)]
@@ -104,8 +104,7 @@ public sealed class SheetReadingTests
     [InlineData("CCS2", "50 kW or 150 kW", null)]
     public void The_power_is_the_lower_of_the_row_and_its_plug(string plug, string power, int? w)
     {
-        int Read() => SheetConnector
-            .Read(RowOf(plug, power), ConnectorStandard.Iec62196T2Combo, 1, null).MaxPowerW;
+        int? Read() => SheetConnector.ReadWatts(RowOf(plug, power));
 
         Assert.Equal(w, Record.Exception(() => Read()) is InvalidCellException ? null : Read());
     }

@@ -50,7 +50,7 @@ public sealed class WorkbookTests
             [["Name", "Card\nID"], .. cells.Select(cell => new[] { "Ana", cell })]));
 
         string[] read = [.. sheet.Rows.Select(row => row[DriverColumns.Card].Value)];
-        Assert.Equal(["01310-100", "2035-12-31", "0.3", "False", "#REF!", ""], read[..6]);
+        Assert.Equal(["01310-100", "2035-12-31", "0.3", "False", "#REF!", "#N/A"], read[..6]);
         Assert.All(read[6..], each => Assert.True(CardId.IsSpreadsheetNumber(each), each));
     }
 
@@ -90,6 +90,9 @@ public sealed class WorkbookTests
             Xlsx.Pack(
                 [("visible", $"<sheetData>{repeated}</sheetData>")],
                 $"<si><t>{new string('a', 30_000)}</t></si>"),
+            Xlsx.Pack(
+                [("visible", $"<sheetData>{repeated}</sheetData>")],
+                $"<si><t xml:space='preserve'>{new string(' ', 30_000)}</t></si>"),
             Xlsx.Pack(
                 [("visible", "<sheetData><row r='999999'><c r='XFD999999'><v>1</v></c></row>"
                     + "</sheetData>")]),
