@@ -20,6 +20,9 @@ internal sealed class Workbook
     /// </summary>
     private const string Digits = "G15";
 
+    /// <summary>Spreadsheets allow no longer format, and each cell would scan it again.</summary>
+    private const int LongestFormat = 255;
+
     private readonly StringBuilder _text = new();
 
     // The library's settings look up Windows-1252 when they are created.
@@ -96,7 +99,9 @@ internal sealed class Workbook
             CellError.NA => "#N/A",
             var error => $"#{error}!",
         },
-        double number => TextOf(number, row.GetNumberFormatString(column) ?? ""),
+        double number => TextOf(
+            number,
+            row.GetNumberFormatString(column) is { Length: <= LongestFormat } format ? format : ""),
         DateTime time => time.ToString(
             time == time.Date ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture),
         var value => (Convert.ToString(value, CultureInfo.InvariantCulture) ?? "")

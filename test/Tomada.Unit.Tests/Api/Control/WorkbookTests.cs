@@ -55,6 +55,14 @@ public sealed class WorkbookTests
     }
 
     [Fact]
+    public void A_longer_format_than_spreadsheets_allow_is_ignored()
+    {
+        Sheet sheet = new(Xlsx.Of([["Name"], [(7, new string('0', 256))]]));
+
+        Assert.Equal("7", sheet.Rows[0][DriverColumns.Name].Value);
+    }
+
+    [Fact]
     public void Merged_rows_share_their_value()
     {
         Sheet sheet = new(Xlsx.Of(

@@ -12,7 +12,7 @@ internal static class Xlsx
         "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 
     private static readonly string[] s_formats =
-        ["General", "00000000", "00000\\-000", "0.00E+00", "dd/mm/yy"];
+        ["General", "00000000", "00000\\-000", "0.00E+00", "dd/mm/yy", new('0', 256)];
 
     /// <summary>A cell is null, a text, a Boolean, a number, or a number with a format.</summary>
     public static byte[] Of(IEnumerable<object?[]> rows, string after = "") =>
