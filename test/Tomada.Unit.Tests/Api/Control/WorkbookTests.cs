@@ -50,8 +50,16 @@ public sealed class WorkbookTests
             [["Name", "Card\nID"], .. cells.Select(cell => new[] { "Ana", cell })]));
 
         string[] read = [.. sheet.Rows.Select(row => row[DriverColumns.Card].Value)];
-        Assert.Equal(["01310-100", "2035-12-31", "0.3", "False", "#REF!", ""], read[..6]);
+        Assert.Equal(["01310-100", "2035-12-31", "0.3", "False", "#REF!", "#N/A"], read[..6]);
         Assert.All(read[6..], each => Assert.True(CardId.IsSpreadsheetNumber(each), each));
+    }
+
+    [Fact]
+    public void A_longer_format_than_spreadsheets_allow_is_ignored()
+    {
+        Sheet sheet = new(Xlsx.Of([["Name"], [(7, new string('0', 256))]]));
+
+        Assert.Equal("7", sheet.Rows[0][DriverColumns.Name].Value);
     }
 
     [Fact]
@@ -90,6 +98,9 @@ public sealed class WorkbookTests
             Xlsx.Pack(
                 [("visible", $"<sheetData>{repeated}</sheetData>")],
                 $"<si><t>{new string('a', 30_000)}</t></si>"),
+            Xlsx.Pack(
+                [("visible", $"<sheetData>{repeated}</sheetData>")],
+                $"<si><t xml:space='preserve'>{new string(' ', 30_000)}</t></si>"),
             Xlsx.Pack(
                 [("visible", "<sheetData><row r='999999'><c r='XFD999999'><v>1</v></c></row>"
                     + "</sheetData>")]),
