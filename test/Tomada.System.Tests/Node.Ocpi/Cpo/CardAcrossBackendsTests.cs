@@ -74,8 +74,7 @@ public class CardAcrossBackendsTests
             if (request.Path is [.., "authorize"])
             {
                 Interlocked.Increment(ref asked);
-                await Task.Delay(
-                    EmspModuleLimits.AuthorizeTimeout * 1.5, TimeProvider.System, OcpiWorld.Stop);
+                await Pacing.HoldAsync(EmspModuleLimits.AuthorizeTimeout * 1.5, OcpiWorld.Stop);
             }
 
             return null;
