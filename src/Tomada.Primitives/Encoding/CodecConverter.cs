@@ -23,7 +23,21 @@ public abstract class CodecConverter<T>(Codec<T> codec) : JsonConverter<T>
         codec.WriteJson(writer, value);
 }
 
-public sealed class TimestampConverter() : CodecConverter<Timestamp>(Timestamp.Codec);
+public sealed class TimestampConverter() : CodecConverter<Timestamp>(Timestamp.Codec)
+{
+    /// <summary>Reads the usual form without a copy, because a report has hundreds.</summary>
+    public override Timestamp Read(
+        ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        bool isUsual = reader is { TokenType: JsonTokenType.String, ValueIsEscaped: false }
+            && reader.ValueSpan is { Length: Timestamp.TextLength } text
+            && text[^5] == '.' && text[^1] == 'Z';
+        return isUsual && reader.TryGetDateTimeOffset(out DateTimeOffset time)
+            && time >= DateTimeOffset.UnixEpoch
+            ? new Timestamp(time.ToUnixTimeMilliseconds())
+            : base.Read(ref reader, typeToConvert, options);
+    }
+}
 
 public sealed class TimeWindowConverter() : CodecConverter<TimeWindow>(TimeWindow.Codec);
 

@@ -9,9 +9,11 @@ namespace Tomada.Primitives;
 /// </summary>
 public readonly record struct Timestamp(long UnixMs) : IComparable<Timestamp>
 {
+    /// <summary>The length of <see cref="ToString"/>.</summary>
+    internal const int TextLength = 24;
+
     private const long MaxMs = 253_402_300_799_999;
     private const int MinLength = 20;
-    private const string Format = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
 
     /// <summary>In CBOR an integer of milliseconds.</summary>
     public static Codec<Timestamp> Codec { get; } = new TimestampCodec();
@@ -43,8 +45,10 @@ public readonly record struct Timestamp(long UnixMs) : IComparable<Timestamp>
 
     public int CompareTo(Timestamp other) => UnixMs.CompareTo(other.UnixMs);
 
-    public override string ToString() =>
-        ToDateTimeOffset().ToString(Format, CultureInfo.InvariantCulture);
+    // The standard format is much faster than a custom one, but has seven decimals.
+    public override string ToString() => string.Concat(
+        ToDateTimeOffset().ToString("O", CultureInfo.InvariantCulture).AsSpan(0, TextLength - 1),
+        "Z");
 
     public static bool operator <(Timestamp left, Timestamp right) => left.UnixMs < right.UnixMs;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using CsCheck;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Primitives.Tests;
 
@@ -36,6 +37,34 @@ public class TimeTests
     [InlineData("23/11/2026 14:00:00")]
     public void Every_other_form_is_refused(string text) =>
         Assert.Throws<FormatException>(() => Timestamp.Parse(text));
+
+    [Fact]
+    public void JSON_accepts_exactly_the_times_that_the_parser_accepts()
+    {
+        JsonSerializerOptions options = new() { Converters = { new TimestampConverter() } };
+        Gen.Select(Gen.Long[0, LastMs], Gen.Int[0, 23], Gen.Char["0123456789-+:.,TtZz "])
+            .Sample((ms, at, other) =>
+            {
+                char[] letters = new Timestamp(ms).ToString().ToCharArray();
+                letters[at] = other;
+                string text = new(letters);
+                Assert.Equal(
+                    Try(() => Timestamp.Parse(text)),
+                    Try(() => JsonSerializer.Deserialize<Timestamp>($"\"{text}\"", options)));
+            });
+
+        static Timestamp? Try(Func<Timestamp> read)
+        {
+            try
+            {
+                return read();
+            }
+            catch (Exception invalid) when (invalid is FormatException or JsonException)
+            {
+                return null;
+            }
+        }
+    }
 
     [Fact]
     public void Every_time_reads_back() => Gen.Long[0, LastMs].Sample(ms =>
