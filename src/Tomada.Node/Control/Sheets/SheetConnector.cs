@@ -58,8 +58,10 @@ internal sealed class SheetConnector(Edition edition, SheetReport report)
         if (found is not { } standard || !(standard.IsOriginal() || edition.DescribesEvsesFully))
         {
             throw cell.Invalid(
-                "Use CCS2, Type 2, CHAdeMO or another OCPI plug that your network supports.",
-                "Use CCS2, Tipo 2, CHAdeMO ou outro plugue OCPI que a sua rede aceite.");
+                "Use CCS2, Type 2, CHAdeMO or another OCPI plug that your network supports. "
+                + "Separate several plugs with commas.",
+                "Use CCS2, Tipo 2, CHAdeMO ou outro plugue OCPI que a sua rede aceite. "
+                + "Separe vários plugues com vírgulas.");
         }
 
         string key = cell.Key.Replace("tipo", "type", StringComparison.Ordinal);

@@ -170,10 +170,12 @@ internal sealed class SheetEvses(
         {
             report.Warn(
                 row.Line,
-                "The cell lists several plugs, which are numbered in that order. If the station "
-                + "has other numbers, enter a row for each plug, with the column Connector.",
-                "A célula lista vários plugues, numerados nessa ordem. Se a estação usa outros "
-                + "números, faça uma linha para cada plugue, com a coluna Conector.");
+                "The cell lists several plugs, which become EVSEs that are numbered in that order. "
+                + "If only one charges at a time, or the station has other numbers, enter a row "
+                + "for each plug, with the column Connector.",
+                "A célula lista vários plugues, que viram EVSEs numerados nessa ordem. Se só um "
+                + "carrega por vez, ou a estação usa outros números, faça uma linha para cada "
+                + "plugue, com a coluna Conector.");
         }
 
         return plugs;

@@ -10,6 +10,9 @@ namespace Tomada.Node.Control.Sheets;
 /// <summary>Reads the names of plugs by their keywords, and cells that list several.</summary>
 internal static partial class SheetPlugs
 {
+    /// <summary>16 A at 230 V.</summary>
+    private const string SchukoPower = "3.7 kW";
+
     private const string InEurope = "Europe/Berlin";
 
     private static readonly Dictionary<string, ConnectorStandard> s_ocpiNames =
@@ -117,11 +120,21 @@ internal static partial class SheetPlugs
                 "Há plugues AC e DC na célula. Dê a potência de cada AC, como em Tipo 2 22 kW.");
         }
 
-        SheetRow shared = isMixed && !row[StationColumns.Current].IsEmpty
-            ? row.With(StationColumns.Current, "")
-            : row;
-        return Array.ConvertAll(plugs, plug => shared.With(StationColumns.Plug, plug));
+        SheetRow shared = isMixed ? WithoutCurrent(row) : row;
+
+        // The row's power is that of its strongest plug, which a household socket is not.
+        bool isTooStrong = SheetConnector.ReadWatts(shared.With(StationColumns.Plug, ""))
+            > SheetConnector.OnePhaseWMax && !plugs.All(IsBareSchuko);
+        return Array.ConvertAll(plugs, plug => isTooStrong && IsBareSchuko(plug)
+            ? WithoutCurrent(shared).With(StationColumns.Plug, $"{plug} {SchukoPower}")
+            : shared.With(StationColumns.Plug, plug));
     }
+
+    private static bool IsBareSchuko(string text) =>
+        Find(text, "") is ConnectorStandard.DomesticF && PowerIn(text) is null;
+
+    private static SheetRow WithoutCurrent(SheetRow row) =>
+        row[StationColumns.Current].IsEmpty ? row : row.With(StationColumns.Current, "");
 
     private static ConnectorStandard? FindDomestic(string zone) => s_domestic
         .Where(each => each.Countries.Split(' ').Any(country => TimeZones.IsIn(country, zone)))
@@ -165,7 +178,9 @@ internal static partial class SheetPlugs
     private static partial Regex Power();
 
     [GeneratedRegex(
-        @"^\s*(?<count>[1-9][0-9]?)\s*[xX×]|(?<!\w)[xX×]\s*(?<count>[1-9])(?![\w.,])")]
+        @"^\s*(?<count>[1-9][0-9]?)\s*([x×]|(?=con+ector|plug|socket|outlet|tomada))"
+        + @"|(?<!\w)[x×]\s*(?<count>[1-9])(?!\w|[.,][0-9])",
+        RegexOptions.IgnoreCase)]
     private static partial Regex Count();
 
     /// <summary>Leaves decimal commas, and commas in parentheses.</summary>

@@ -306,6 +306,22 @@ public sealed class SpreadsheetTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_list_counts_its_plugs_and_gives_a_household_socket_its_own_power()
+    {
+        const string Row = $"Station,Location,Address,City,Lat,Lon,Plug,kW,Current\nA,{Mall},";
+        foreach (string two in (string[])["\"Type 2 (x2, both free)\"", "2 conectores Tipo 2"])
+        {
+            Assert.Contains("EVSES 2+0", await ChangesAsync(Row + two + ",22,"));
+        }
+
+        const string Both = Row + "Type 2 + Schuko,11,AC3";
+        Assert.StartsWith("Row 2:", await WarningAsync(Both, "3.7 kW"));
+        await ImportAsync(Both);
+        Assert.Equal([11_000, 3_700], Gateway.Chargers[0].Evses.Select(each => each.PowerMaxW));
+        await RejectAsync(Row + "2x Schuko,11,", 2, "kW");
+    }
+
+    [Fact]
     public async Task An_official_ID_in_the_column_EVSE_is_the_one_that_partners_get()
     {
         await ImportAsync(Columns + $"A,{Mall},1,CCS2,60");
