@@ -74,9 +74,10 @@ internal sealed class BenchReport(
 
     /// <summary>Prints the figures with a target or a comparison, or all of them.</summary>
     public static void PrintCriteria(
-        IAnsiConsole console, IReadOnlyList<Criterion> criteria, bool showsAll = false)
+        IAnsiConsole console, IReadOnlyList<Criterion> criteria, bool showsAll = false,
+        string subject = "Tomada")
     {
-        Table table = new Table().AddColumns("", "Tomada", "compared with", "ratio", "limit", "");
+        Table table = new Table().AddColumns("", subject, "compared with", "ratio", "limit", "");
         foreach (Criterion each in criteria.Where(
             each => showsAll || each.Ratio is not null || each.Limit is not null))
         {

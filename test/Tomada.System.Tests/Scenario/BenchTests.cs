@@ -122,7 +122,7 @@ public sealed class BenchTests(OutsideNetwork network)
         Assert.Equal(0, results["wrong-totals"]);
     }
 
-    private static Dictionary<string, double> ReadResults(string file) =>
+    internal static Dictionary<string, double> ReadResults(string file) =>
         JsonNode.Parse(File.ReadAllText(file))!["results"]!.AsArray()
             .ToDictionary(each => (string)each!["id"]!, each => (double)each!["measured"]!);
 }

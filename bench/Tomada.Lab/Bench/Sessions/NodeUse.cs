@@ -4,15 +4,15 @@ namespace Tomada.Lab.Bench.Sessions;
 
 /// <summary>What a node uses from the creation of this object until <see cref="End"/>.</summary>
 /// <param name="name">The node's role.</param>
-/// <param name="process">Its process ID.</param>
+/// <param name="processes">Its process IDs. Their use is added up.</param>
 /// <param name="kinds">The sessions that share its cost.</param>
-internal sealed class NodeUse(string name, int process, SessionKind[] kinds)
+internal sealed class NodeUse(string name, int[] processes, SessionKind[] kinds)
 {
     private const int AttemptsMax = 5;
 
-    private readonly double _cpuBefore = ProcessUse.CpuSeconds(process);
-    private readonly double _writtenBefore = ProcessUse.WrittenMb(process);
-    private readonly int _process = process;
+    private readonly double _cpuBefore = processes.Sum(ProcessUse.CpuSeconds);
+    private readonly double _writtenBefore = processes.Sum(ProcessUse.WrittenMb);
+    private readonly int[] _processes = processes;
 
     public string Name => name;
 
@@ -29,9 +29,9 @@ internal sealed class NodeUse(string name, int process, SessionKind[] kinds)
 
     public void End()
     {
-        CpuSeconds = ProcessUse.CpuSeconds(_process) - _cpuBefore;
-        WrittenMb = ProcessUse.WrittenMb(_process) - _writtenBefore;
-        ResidentMb = ProcessUse.ResidentMb(_process);
+        CpuSeconds = _processes.Sum(ProcessUse.CpuSeconds) - _cpuBefore;
+        WrittenMb = _processes.Sum(ProcessUse.WrittenMb) - _writtenBefore;
+        ResidentMb = _processes.Sum(ProcessUse.ResidentMb);
     }
 
     public async Task CountSyncsAsync(int seconds, CancellationToken stop)
@@ -42,7 +42,7 @@ internal sealed class NodeUse(string name, int process, SessionKind[] kinds)
         for (int attempt = 0; attempt < AttemptsMax && SyncsPerSecond is null; attempt++)
         {
             SyncsPerSecond = await SyncCount.PerUnitAsync(
-                [_process], seconds, () => clock.Elapsed.TotalSeconds, stop);
+                _processes, seconds, () => clock.Elapsed.TotalSeconds, stop);
         }
     }
 }

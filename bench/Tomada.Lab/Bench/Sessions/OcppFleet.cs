@@ -1,65 +1,26 @@
-using System.Net;
-using Tomada.Demo.Scenario;
-using Tomada.Devices;
-using Tomada.Ocpp;
-using Tomada.Testing;
-
 namespace Tomada.Lab.Bench.Sessions;
 
-/// <summary>The charging stations at one company's embedded gateway.</summary>
-internal sealed class OcppFleet(TomadaSystem system, DemoCompany cpo) : IAsyncDisposable
+/// <summary>Charging stations that send heartbeats while they are connected.</summary>
+internal class OcppFleet : IAsyncDisposable
 {
     private const int ConnectingMax = 16;
 
     private readonly CancellationTokenSource _ending = new();
     private Task _beating = Task.CompletedTask;
 
-    public IPEndPoint Listen { get; } = Ports.ReserveAddress();
-
     public IReadOnlyList<OcppStation> Stations { get; private set; } = [];
 
-    /// <summary>Publishes and ages the stations. The gateway starts when its file exists.</summary>
-    public async Task AddAsync(int count, int agedTransactions, CancellationToken stop)
+    public void Start(IEnumerable<OcppStation> stations, TimeSpan heartbeat)
     {
-        BenchRun.Say($"{cpo.Id}: adding {count} stations with {agedTransactions} transactions");
-        string folder = Path.GetDirectoryName(GatewayFile.PathOf(cpo.DataDirectory))!;
-        StationConfig[] all = await BenchStations.PublishAsync(
-            cpo, count, name => Gateway.FolderOf(folder, name), stop);
-        foreach (StationConfig each in all)
-        {
-            stop.ThrowIfCancellationRequested();
-            AgedStation.Write(each.Folder, each.Evses[0].Id, agedTransactions);
-        }
-
-        GatewayFile.Save(
-            cpo.DataDirectory, new(cpo.Id, $"{Listen}", cpo.Endpoints.Mqtt!, null, null, []),
-            [.. all.Select(each => new ChargerConfig(
-                each.Id, each.Id, each.Secret,
-                [new(each.Evses[0].Id, each.Evses[0].PowerMaxW, [1])],
-                ChargerPassword.HashOf(each.Id)))]);
-        Stations = [.. all.Select(each => new OcppStation(
-            new Uri($"ws://{Listen}"), each.Evses[0].Id,
-            agedTransactions * AgedStation.SessionWh))];
-        _beating = Task.WhenAll(Stations.Select(SendHeartbeatsAsync));
+        Stations = [.. stations];
+        _beating = Task.WhenAll(
+            Stations.Select((each, number) => SendHeartbeatsAsync(each, number, heartbeat)));
     }
 
-    /// <summary>Connects the first stations, and waits until the node shows them.</summary>
-    public async Task ConnectAsync(int count, CancellationToken stop)
-    {
-        await Parallel.ForEachAsync(
-            Stations.Take(count),
-            new ParallelOptions { MaxDegreeOfParallelism = ConnectingMax },
-            async (each, _) => await system.WaitAsync(
-                $"the gateway to accept {each.Evse}", () => each.ConnectAsync(stop), stop));
-        await system.WaitAsync(
-            "the stations to be available",
-            async () => (await cpo.Control.StationsAsync(stop))
-                .Count(each => each is { Online: true, Evses: [{ Status: "AVAILABLE" }] }) >= count,
-            stop);
-    }
-
-    public async Task<int> CountOfflineAsync(CancellationToken stop) =>
-        Stations.Count - (await cpo.Control.StationsAsync(stop)).Count(each => each.Online);
+    /// <summary>Calls a function for the first stations, a few at a time.</summary>
+    public Task ForEachAsync(int count, Func<OcppStation, Task> call) => Parallel.ForEachAsync(
+        Stations.Take(count), new ParallelOptions { MaxDegreeOfParallelism = ConnectingMax },
+        async (each, _) => await call(each));
 
     public async ValueTask DisposeAsync()
     {
@@ -69,10 +30,10 @@ internal sealed class OcppFleet(TomadaSystem system, DemoCompany cpo) : IAsyncDi
         _ending.Dispose();
     }
 
-    private async Task SendHeartbeatsAsync(OcppStation station, int number)
+    private async Task SendHeartbeatsAsync(OcppStation station, int number, TimeSpan interval)
     {
-        await Task.Delay(OcppLimits.HeartbeatInterval * number / Stations.Count, _ending.Token);
-        using PeriodicTimer timer = new(OcppLimits.HeartbeatInterval);
+        await Task.Delay(interval * number / Stations.Count, _ending.Token);
+        using PeriodicTimer timer = new(interval);
         do
         {
             // A lost connection is reported as an offline station.

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Tomada.Common;
 using Tomada.Primitives;
 using Tomada.Testing.Nodes;
 
@@ -17,7 +18,10 @@ internal sealed class OcppStation(Uri gateway, EvseId evse, long meterWh) : IAsy
     /// <summary>Boots the station. Returns false if the gateway does not accept it yet.</summary>
     public async Task<bool> ConnectAsync(CancellationToken stop)
     {
-        _charger = await OcppCharger.ConnectAsync(gateway, evse.Name, evse.Name, stop);
+        // OcppCharger appends the name to /ocpp/, so another path is relative to that.
+        string path = gateway.AbsolutePath.TrimEnd('/');
+        string name = path == "/ocpp" ? evse.Name : $"..{path}/{evse.Name}";
+        _charger = await OcppCharger.ConnectAsync(gateway, name, evse.Name, stop);
         await (_charger?.ReportAsync(Connector, "Available", stop) ?? Task.CompletedTask);
         return _charger is not null;
     }
@@ -32,7 +36,14 @@ internal sealed class OcppStation(Uri gateway, EvseId evse, long meterWh) : IAsy
     {
         OcppCharger charger = _charger!;
         await charger.ReportAsync(Connector, "Preparing", stop);
-        int id = await charger.StartAsync(OcppCharger.Start(Connector, tag, _meterWh), stop);
+        JsonNode started = await charger.CallAsync(
+            "StartTransaction", OcppCharger.Start(Connector, tag, _meterWh), stop);
+        if ((string?)started["idTagInfo"]?["status"] is not "Accepted" and var status)
+        {
+            throw UserException.Failed($"StartTransaction got {status}.");
+        }
+
+        int id = (int)started["transactionId"]!;
         await charger.ReportAsync(Connector, "Charging", stop);
         await plan.MeterAsync(
             wh => charger.CallAsync("MeterValues", CreateReading(id, _meterWh += wh), stop), stop);

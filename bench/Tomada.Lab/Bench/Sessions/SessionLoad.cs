@@ -15,7 +15,11 @@ namespace Tomada.Lab.Bench.Sessions;
 internal sealed record DriverWait(SessionKind Kind, DateTimeOffset From, DateTimeOffset Until);
 
 /// <summary>Drivers who arrive at a fixed rate, however fast the nodes respond.</summary>
-internal sealed class SessionLoad(SessionsNetwork network, SessionsOptions options)
+/// <param name="options">The load.</param>
+/// <param name="stations">The stations for card sessions.</param>
+/// <param name="network">Null for another central system, which gets only those sessions.</param>
+internal sealed class SessionLoad(
+    SessionsOptions options, OcppFleet stations, SessionsNetwork? network)
 {
     private const int WindowMinutes = 60;
 
@@ -26,10 +30,10 @@ internal sealed class SessionLoad(SessionsNetwork network, SessionsOptions optio
     /// <summary>A session that takes this much longer than planned has hung.</summary>
     private static readonly TimeSpan s_lateMax = TimeSpan.FromMinutes(5);
 
-    private readonly ConcurrentQueue<OcppStation> _forCards = new(network.CardStations.Stations);
+    private readonly ConcurrentQueue<OcppStation> _forCards = new(stations.Stations);
 
     private readonly ConcurrentQueue<OcppStation> _forTrips =
-        new(network.ReservedStations.Stations);
+        new(network?.ReservedStations.Stations ?? []);
 
     private readonly ConcurrentQueue<int> _atBackend =
         new(Enumerable.Range(0, options.EvsesFor(SessionKind.Ocpi)));
@@ -39,7 +43,12 @@ internal sealed class SessionLoad(SessionsNetwork network, SessionsOptions optio
     /// <summary>The reason of each driver who could not charge as planned.</summary>
     public ConcurrentQueue<string> Failures { get; } = [];
 
+    /// <summary>The end and the energy of each completed card session with OCPP.</summary>
+    public ConcurrentQueue<(DateTimeOffset At, long EnergyWh)> Ends { get; } = [];
+
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
+
+    private SessionsNetwork Network => network!;
 
     /// <summary>Starts sessions until a task has ended, and then waits for their ends.</summary>
     public async Task RunAsync(Task measuring, CancellationToken stop)
@@ -80,8 +89,9 @@ internal sealed class SessionLoad(SessionsNetwork network, SessionsOptions optio
     private async Task DriveAsync(int number, CancellationToken stop)
     {
         SessionKind kind = options.KindOf(number);
+        int card = number % options.Cards;
         SessionPlan plan = new(
-            number, CardsBench.IdOf(number % options.Cards), options.SessionLength,
+            number, network is null ? $"CARD{card}" : CardsBench.IdOf(card), options.SessionLength,
             kind == SessionKind.Ocpp ? SessionsOptions.Minutes : options.OtherReadings);
         using CancellationTokenSource late = CancellationTokenSource.CreateLinkedTokenSource(stop);
         late.CancelAfter(plan.Length + s_lateMax);
@@ -106,21 +116,22 @@ internal sealed class SessionLoad(SessionsNetwork network, SessionsOptions optio
         Require(
             await TimeAsync(SessionKind.Ocpp, () => station.IsAuthorizedAsync(plan.Card, stop)),
             "A valid card was rejected.");
-        network.Totals.Expect(SessionKind.Ocpp, plan.EnergyWh);
+        network?.Totals.Expect(SessionKind.Ocpp, plan.EnergyWh);
         await station.ChargeAsync(plan.Card, plan, stop);
+        Ends.Enqueue((Now, plan.EnergyWh));
     }
 
     private async Task TapAsync(int evse, SessionPlan plan, CancellationToken stop)
     {
-        (string location, string uid) = OcpiBenchNetwork.IdsOf(network.Backend!, evse);
+        (string location, string uid) = OcpiBenchNetwork.IdsOf(Network.Backend!, evse);
         DateTimeOffset tapped = Now;
-        TapResult tap = await network.Backend!.Cpo.TapAsync(plan.Card, location, uid);
+        TapResult tap = await Network.Backend!.Cpo.TapAsync(plan.Card, location, uid);
 
         // The session starts at the decision, before the backend announces it.
         Waits.Enqueue(new(SessionKind.Ocpi, tapped, tap.Session?.StartedAt ?? Now));
         SimulatedSession session =
             tap.Session ?? throw UserException.Failed($"A valid card got {tap.Allowed}.");
-        network.Totals.Expect(SessionKind.Ocpi, plan.EnergyWh);
+        Network.Totals.Expect(SessionKind.Ocpi, plan.EnergyWh);
         List<OcpiReply> replies = [];
         await plan.MeterAsync(
             async wh => replies.Add(await session.ChargeAsync(wh / 1_000m)), stop);
@@ -143,7 +154,7 @@ internal sealed class SessionLoad(SessionsNetwork network, SessionsOptions optio
         }
         while (!await station.IsAuthorizedAsync(code, stop));
 
-        network.Totals.Expect(SessionKind.Reserved, plan.EnergyWh);
+        Network.Totals.Expect(SessionKind.Reserved, plan.EnergyWh);
         await station.ChargeAsync(code, plan, stop);
 
         // The window is taken until the session's end is in a block.
@@ -158,7 +169,7 @@ internal sealed class SessionLoad(SessionsNetwork network, SessionsOptions optio
         {
             // The ledger rejects a proposal whose minute has ended before its block.
             proposal = Propose();
-            held = await network.Emsp.Control.SubmitAsync(proposal, stop);
+            held = await Network.Emsp.Control.SubmitAsync(proposal, stop);
         }
         while (held.Outcome != nameof(OutcomeCode.Applied)
             && proposal.Legs[0].Window != Propose().Legs[0].Window);
@@ -168,7 +179,7 @@ internal sealed class SessionLoad(SessionsNetwork network, SessionsOptions optio
         do
         {
             await Task.Delay(s_poll, stop);
-            state = await TripSystem.StateAsync(network.Emsp, new(Digest.Parse(held.Id)), stop);
+            state = await TripSystem.StateAsync(Network.Emsp, new(Digest.Parse(held.Id)), stop);
         }
         while (state is null or TripState.Held);
 

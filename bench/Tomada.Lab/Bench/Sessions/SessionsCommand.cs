@@ -51,6 +51,8 @@ internal sealed class SessionsCommand
     private readonly Option<bool> _keep =
         new("--keep") { Description = "Keep the data and logs, and print their path." };
 
+    private readonly CentralSystemOptions _central = new();
+
     public static Command Create() => new SessionsCommand().Build();
 
     private static Criterion Compare(Criterion own, Criterion? other) => other is null
@@ -64,14 +66,23 @@ internal sealed class SessionsCommand
     private Command Build()
     {
         Command command = new(
-            "sessions", "Measure whole OCPP, OCPI and reserved sessions, and check their totals.")
+            "sessions",
+            "Measure whole OCPP, OCPI and reserved sessions, and check their totals.\n\n"
+            + CentralSystemOptions.Help)
         {
             _rate, _seconds, _warmup, _ocpp, _reserved, _minute, _otherReadings, _stations,
             _agedTransactions, _agedSessions, _program, _baseline, _json, _keep,
+            _central.Url, _central.Processes, _central.Heartbeat,
         };
+        command.Validators.Add(result => _central.Validate(result, _ocpp, _program, _baseline));
         command.SetAction((parsed, stop) =>
         {
             SessionsOptions options = Read(parsed);
+            if (_central.Read(parsed) is { } central)
+            {
+                return MeasureAsync(parsed, new CentralSystemBench(central, options), stop);
+            }
+
             return Task.Run(
                 () => BenchRun.InFolderAsync(
                     parsed.GetValue(_keep), folder => RunAsync(parsed, options, folder, stop),
@@ -83,7 +94,7 @@ internal sealed class SessionsCommand
 
     private SessionsOptions Read(ParseResult parsed)
     {
-        int ocpp = parsed.GetValue(_ocpp);
+        int ocpp = parsed.GetValue(_central.Url) is null ? parsed.GetValue(_ocpp) : 100;
         SessionsOptions options = new(
             parsed.GetValue(_rate), TimeSpan.FromSeconds(parsed.GetValue(_seconds)),
             TimeSpan.FromSeconds(parsed.GetValue(_warmup)), ocpp,
@@ -103,7 +114,7 @@ internal sealed class SessionsCommand
     {
         List<Criterion> results =
             await SessionsBench.RunAsync(options, parsed.GetValue(_program), folder, stop);
-        Report();
+        int exitCode = Report(parsed, results);
         if (parsed.GetValue(_baseline) is { } baseline)
         {
             string own = Directory.CreateDirectory(Path.Combine(folder, Rounds.Baseline)).FullName;
@@ -114,21 +125,29 @@ internal sealed class SessionsCommand
                 .. other.Where(each => each.FailsRun)
                     .Select(each => each with { Id = $"{Rounds.Baseline}-{each.Id}" }),
             ];
-            Report();
+            exitCode = Report(parsed, results);
         }
 
-        return HasPassed() ? ExitCodes.Passed : ExitCodes.Failed;
+        return exitCode;
+    }
 
-        bool HasPassed() => !results.Exists(each => each.FailsRun);
+    private async Task<int> MeasureAsync(
+        ParseResult parsed, CentralSystemBench bench, CancellationToken stop) =>
+        Report(parsed, await bench.RunAsync(stop));
 
-        void Report()
+    /// <summary>Prints the results, and returns the exit code.</summary>
+    private int Report(ParseResult parsed, List<Criterion> results)
+    {
+        bool hasPassed = !results.Exists(each => each.FailsRun);
+        BenchRun.Say(BenchReport.Machine());
+        BenchReport.PrintCriteria(
+            AnsiConsole.Console, results, showsAll: true,
+            parsed.GetValue(_central.Url)?.Authority ?? "Tomada");
+        if (parsed.GetValue(_json) is { } json)
         {
-            BenchRun.Say(BenchReport.Machine());
-            BenchReport.PrintCriteria(AnsiConsole.Console, results, showsAll: true);
-            if (parsed.GetValue(_json) is { } json)
-            {
-                CriteriaFile.Write(json.FullName, results, HasPassed(), "bench sessions");
-            }
+            CriteriaFile.Write(json.FullName, results, hasPassed, "bench sessions");
         }
+
+        return hasPassed ? ExitCodes.Passed : ExitCodes.Failed;
     }
 }

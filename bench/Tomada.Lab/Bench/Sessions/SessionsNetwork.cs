@@ -47,9 +47,9 @@ internal sealed class SessionsNetwork : IAsyncDisposable
     /// <summary>Has the <see cref="Backend"/> and the <see cref="ReservedStations"/>.</summary>
     public DemoCompany OcpiCpo => System.Companies[OcpiNode];
 
-    public OcppFleet CardStations { get; }
+    public GatewayFleet CardStations { get; }
 
-    public OcppFleet ReservedStations { get; }
+    public GatewayFleet ReservedStations { get; }
 
     public BenchStandby Standby { get; }
 
