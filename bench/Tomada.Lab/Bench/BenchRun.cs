@@ -44,11 +44,7 @@ internal static class BenchRun
     public static async Task<int> InFolderAsync(
         bool isKept, Func<string, Task<int>> measure, CancellationToken stop)
     {
-        if (Console.IsOutputRedirected)
-        {
-            AnsiConsole.Profile.Width = RedirectedColumns;
-        }
-
+        WidenRedirectedOutput();
         string folder = Path.Combine(
             Path.GetTempPath(),
             $"tomada-bench-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}");
@@ -71,6 +67,14 @@ internal static class BenchRun
             {
                 Directory.Delete(folder, recursive: true);
             }
+        }
+    }
+
+    public static void WidenRedirectedOutput()
+    {
+        if (Console.IsOutputRedirected)
+        {
+            AnsiConsole.Profile.Width = RedirectedColumns;
         }
     }
 

@@ -13,8 +13,8 @@ internal sealed class CentralSystemOptions
 {
     public const string Help =
         "With --central-system, another OCPP 1.6 central system gets all sessions, as card "
-        + "sessions. No nodes start, no data is aged, and no CDRs are checked. A failed session "
-        + "or a disconnected station exits with code 1.\n\n"
+        + "sessions. No nodes start, no data is aged, and no CDRs are checked. The command "
+        + "exits with code 1 if a session fails or a station is disconnected.\n\n"
         + "Register these there first, where N is --stations: the stations station-0 to "
         + "station-<N-1> with one connector each, and the cards CARD0 to CARD<N+999>. Each "
         + "station connects to URL/<identity>. Its identity is also its password. HTTP Basic "
@@ -31,6 +31,7 @@ internal sealed class CentralSystemOptions
     public Option<int[]> Processes { get; } = new("--pids")
     {
         Description = "The IDs of its processes, including its database, separated by commas.",
+        HelpName = "ids",
         CustomParser = ParseProcesses,
     };
 

@@ -80,6 +80,7 @@ internal sealed class SessionsCommand
             SessionsOptions options = Read(parsed);
             if (_central.Read(parsed) is { } central)
             {
+                BenchRun.WidenRedirectedOutput();
                 return MeasureAsync(parsed, new CentralSystemBench(central, options), stop);
             }
 
