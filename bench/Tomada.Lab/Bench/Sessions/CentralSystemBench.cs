@@ -21,15 +21,25 @@ internal sealed class CentralSystemBench(CentralSystem central, SessionsOptions 
         await RequireAsync(fleet, "could not connect", (at, late) => at.ConnectAsync(late), stop);
 
         SessionLoad load = new(Options, fleet, network: null);
-        Window window = await MeasureAsync(load, ListNodes, () => Task.CompletedTask, stop);
-        int measured = load.Ends.Count(each => window.Contains(each.At));
+        (int before, int after) = (0, 0);
+        Window window = await MeasureAsync(
+            load,
+            () =>
+            {
+                before = CountReadings();
+                return ListNodes();
+            },
+            () => Task.FromResult(after = CountReadings()), stop);
+
+        // If the system falls behind, few sessions end, and each would seem too expensive.
+        double measured = (double)(after - before) / SessionsOptions.Minutes;
         int ended = central.Processes.Count(each => !CentralSystemOptions.IsRunning(each));
         Results.Add(Criterion.Exactly("failed-sessions", load.Failures.Count, 0, "sessions", ""));
         Results.Add(Criterion.Exactly("ended-processes", ended, 0, "processes", ""));
 
         // The central system's own records must add up to these two.
-        Add("completed-sessions", load.Ends.Count, "sessions");
-        Add("completed-energy", load.Ends.Sum(each => each.EnergyWh), "Wh");
+        Add("completed-sessions", load.CompletedWh.Count, "sessions");
+        Add("completed-energy", load.CompletedWh.Sum(), "Wh");
         Add("rate", measured / window.Seconds, "/s");
         AddWaits("card-ocpp", load, window, SessionKind.Ocpp, limitMs: null);
         Add("load-generator-core", window.OwnCorePercent, "%");
@@ -38,6 +48,8 @@ internal sealed class CentralSystemBench(CentralSystem central, SessionsOptions 
         // A disconnected station costs nothing, which would flatter the figures.
         await RequireAsync(fleet, "was disconnected", SendHeartbeatAsync, stop);
         return Results;
+
+        int CountReadings() => fleet.Stations.Sum(each => each.Readings);
     }
 
     private static async Task<bool> SendHeartbeatAsync(OcppStation station, CancellationToken stop)

@@ -56,7 +56,7 @@ internal abstract class LoadBench(SessionsOptions options)
         }
     }
 
-    protected void AddCosts(NodeUse node, double seconds, int sessions)
+    protected void AddCosts(NodeUse node, double seconds, double sessions)
     {
         Add($"{node.Name}-core", 100 * node.CpuSeconds / seconds, "%");
         Add($"{node.Name}-memory", node.ResidentMb, "MB");

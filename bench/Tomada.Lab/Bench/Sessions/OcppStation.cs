@@ -15,6 +15,9 @@ internal sealed class OcppStation(Uri gateway, EvseId evse, long meterWh) : IAsy
 
     public EvseId Evse => evse;
 
+    /// <summary>The readings that got a response.</summary>
+    public int Readings { get; private set; }
+
     /// <summary>Boots the station. Returns false if the gateway does not accept it yet.</summary>
     public async Task<bool> ConnectAsync(CancellationToken stop)
     {
@@ -46,7 +49,12 @@ internal sealed class OcppStation(Uri gateway, EvseId evse, long meterWh) : IAsy
         int id = (int)started["transactionId"]!;
         await charger.ReportAsync(Connector, "Charging", stop);
         await plan.MeterAsync(
-            wh => charger.CallAsync("MeterValues", CreateReading(id, _meterWh += wh), stop), stop);
+            async wh =>
+            {
+                await charger.CallAsync("MeterValues", CreateReading(id, _meterWh += wh), stop);
+                Readings++;
+            },
+            stop);
         await charger.StopAsync(id, _meterWh, stop);
         await charger.ReportAsync(Connector, "Available", stop);
     }

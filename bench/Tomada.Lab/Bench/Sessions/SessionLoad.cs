@@ -43,8 +43,8 @@ internal sealed class SessionLoad(
     /// <summary>The reason of each driver who could not charge as planned.</summary>
     public ConcurrentQueue<string> Failures { get; } = [];
 
-    /// <summary>The end and the energy of each completed card session with OCPP.</summary>
-    public ConcurrentQueue<(DateTimeOffset At, long EnergyWh)> Ends { get; } = [];
+    /// <summary>The energy of each completed card session with OCPP.</summary>
+    public ConcurrentQueue<long> CompletedWh { get; } = [];
 
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
 
@@ -118,7 +118,7 @@ internal sealed class SessionLoad(
             "A valid card was rejected.");
         network?.Totals.Expect(SessionKind.Ocpp, plan.EnergyWh);
         await station.ChargeAsync(plan.Card, plan, stop);
-        Ends.Enqueue((Now, plan.EnergyWh));
+        CompletedWh.Enqueue(plan.EnergyWh);
     }
 
     private async Task TapAsync(int evse, SessionPlan plan, CancellationToken stop)
