@@ -41,8 +41,13 @@ internal sealed class OcppCharger : IAsyncDisposable
         ConnectAsync(gateway, name, password, Version16, stop);
 
     /// <summary>The same for OCPP 1.6 or 2.0.1.</summary>
-    public static async Task<OcppCharger?> ConnectAsync(
-        Uri gateway, string name, string password, string version, CancellationToken stop)
+    public static Task<OcppCharger?> ConnectAsync(
+        Uri gateway, string name, string password, string version, CancellationToken stop) =>
+        ConnectAtAsync(new Uri(gateway, $"/ocpp/{name}"), name, password, version, stop);
+
+    /// <summary>The same at a station's complete URL.</summary>
+    public static async Task<OcppCharger?> ConnectAtAsync(
+        Uri address, string name, string password, string version, CancellationToken stop)
     {
         OcppCharger charger = new();
         charger._socket.Options.AddSubProtocol(version);
@@ -51,7 +56,7 @@ internal sealed class OcppCharger : IAsyncDisposable
             "Basic " + Convert.ToBase64String(Encoding.ASCII.GetBytes($"{name}:{password}")));
         try
         {
-            await charger._socket.ConnectAsync(new Uri(gateway, $"/ocpp/{name}"), stop);
+            await charger._socket.ConnectAsync(address, stop);
         }
         catch (WebSocketException)
         {

@@ -17,8 +17,7 @@ internal sealed class CentralSystemOptions
         + "exits with code 1 if a session fails or a station is disconnected.\n\n"
         + "Register these there first, where N is --stations: the stations station-0 to "
         + "station-<N-1> with one connector each, and the cards CARD0 to CARD<N+999>. Each "
-        + "station connects to URL/<identity>. Its identity is also its password. HTTP Basic "
-        + "authentication works only if the path is /ocpp, so turn it off for other paths.\n\n"
+        + "station connects to URL/<identity>. Its identity is also its password.\n\n"
         + "Example: tomada bench sessions --central-system ws://127.0.0.1:8010/ocpp --pids 12,34 "
         + "--rate 2";
 

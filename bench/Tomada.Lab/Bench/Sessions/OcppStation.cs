@@ -21,10 +21,9 @@ internal sealed class OcppStation(Uri gateway, EvseId evse, long meterWh) : IAsy
     /// <summary>Boots the station. Returns false if the gateway does not accept it yet.</summary>
     public async Task<bool> ConnectAsync(CancellationToken stop)
     {
-        // OcppCharger appends the name to /ocpp/, so another path is relative to that.
-        string path = gateway.AbsolutePath.TrimEnd('/');
-        string name = path == "/ocpp" ? evse.Name : $"..{path}/{evse.Name}";
-        _charger = await OcppCharger.ConnectAsync(gateway, name, evse.Name, stop);
+        _charger = await OcppCharger.ConnectAtAsync(
+            new Uri($"{gateway.AbsoluteUri.TrimEnd('/')}/{evse.Name}"), evse.Name, evse.Name,
+            OcppCharger.Version16, stop);
         await (_charger?.ReportAsync(Connector, "Available", stop) ?? Task.CompletedTask);
         return _charger is not null;
     }
