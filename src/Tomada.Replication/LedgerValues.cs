@@ -146,7 +146,8 @@ internal sealed class LedgerValues(
     }
 
     /// <summary>
-    /// Executes a block that this node has verified before, and takes every signature as valid.
+    /// Executes a block that this node has verified before. It checks neither signatures nor
+    /// invariants.
     /// </summary>
     /// <returns>Null if it needs <see cref="CheckCertified"/>, as a block with a rejected voucher
     /// does.</returns>
@@ -162,7 +163,7 @@ internal sealed class LedgerValues(
         {
             return BlockExecution.TryRepeat(
                 Tip, block, VerifiedSignatures.Before, pending.Find, out AppliedBlock? applied,
-                out _)
+                out _, isReplay: true)
                 ? new LedgerValue(applied!, decided.Value)
                 : null;
         }

@@ -102,7 +102,11 @@ public static class BlockExecution
         OverviewIndexes.Update(state);
         ArchiveQueue.Update(state);
         EarlyAcceptance.Update(state);
-        Invariants.CheckChanged(state);
+        if (!state.IsReplay)
+        {
+            Invariants.CheckChanged(state);
+        }
+
         (StateRows rows, StateTree tree) = state.Finish();
         LedgerState after = parent.With(rows, tree).With(cleanup(state));
         (Block block, Seal seal) = SealUp(parent, after, entries, time, proposer, certificate);
@@ -141,7 +145,8 @@ public static class BlockExecution
         IReadOnlyList<SignedTransaction> transactions,
         IReadOnlyList<TimerWork> parked,
         Seal seal,
-        VerifySignature verify)
+        VerifySignature verify,
+        bool isReplay = false)
     {
         AppliedBlock own = BuildOn(parent);
         if (own.Seal.StateRoot == seal.StateRoot
@@ -152,8 +157,9 @@ public static class BlockExecution
 
         return LegacyCleanupSearch.Find(parent, seal.StateRoot, BuildOn) ?? own;
 
-        AppliedBlock BuildOn(LedgerState state) =>
-            Build(state, transactions, seal.Time, seal.Proposer, seal.Certificate, verify, parked);
+        AppliedBlock BuildOn(LedgerState state) => Run(
+            new Working(state, seal.Time) { IsReplay = isReplay }, new BlockParts([.. parked]),
+            transactions, seal.Proposer, seal.Certificate, verify);
     }
 
     /// <summary>Repeats a block that somebody else made.</summary>
@@ -187,13 +193,15 @@ public static class BlockExecution
     /// <param name="known">Finds a transaction that was decoded before, by its exact bytes.</param>
     /// <param name="applied">The executed block, when the answer is true.</param>
     /// <param name="why">Otherwise what is wrong, and in which entry.</param>
+    /// <param name="isReplay">Skips the invariants. The roots are still compared.</param>
     public static bool TryRepeat(
         LedgerState parent,
         Block block,
         VerifySignature verify,
         Func<ReadOnlyMemory<byte>, SignedTransaction?>? known,
         out AppliedBlock? applied,
-        out string? why)
+        out string? why,
+        bool isReplay = false)
     {
         applied = null;
         List<TimerWork> parked = [];
@@ -226,7 +234,7 @@ public static class BlockExecution
         }
         else
         {
-            AppliedBlock own = Repeat(parent, transactions, parked, seal, verify);
+            AppliedBlock own = Repeat(parent, transactions, parked, seal, verify, isReplay);
             why = BlockReading.FirstDifference(own.Block, block);
             applied = why is null ? own : null;
         }

@@ -51,6 +51,10 @@ public sealed class Working
     /// <summary>Time of the block before; the draft's time at height 1.</summary>
     public Timestamp ParentTime => _parent.Time;
 
+    /// <summary>Whether the block was decided and stored, so that its invariants are known to hold.
+    /// </summary>
+    internal bool IsReplay { get; init; }
+
     public bool Simulated => _parent.Simulated;
 
     /// <summary>Of this block as a whole: a vote inside it counts from the next one on.</summary>

@@ -121,9 +121,8 @@ internal sealed partial class SnapshotKeeper(
         && store.Chain.KeptHeight > 1;
 
     /// <summary>Returns the log entries between two snapshots of a state.</summary>
-    internal static long IntervalOf(long rows, long entriesMin) => Math.Max(
-        Math.Max(entriesMin, Math.Min(rows, NodeLimits.SnapshotEntriesMax)),
-        rows / NodeLimits.SnapshotRecordsPerEntry);
+    internal static long IntervalOf(long rows, long entriesMin) =>
+        Math.Max(entriesMin, rows / NodeLimits.SnapshotRecordsPerEntry);
 
     /// <summary>
     /// Writes a last snapshot if it saves the next start a long replay. Call it after the ledger

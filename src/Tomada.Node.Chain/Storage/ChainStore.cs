@@ -401,10 +401,13 @@ public sealed class ChainStore
         }
     }
 
+    /// <summary>Adds the transactions of the newest blocks to the index.</summary>
+    internal void CompleteIndex() => _waiting.WriteAll(_file);
+
     /// <summary>A write that finds every stored transaction in the index.</summary>
     private T WriteIndexed<T>(Func<SqliteConnection, T> work)
     {
-        _waiting.WriteAll(_file);
+        CompleteIndex();
         return _file.Write(work);
     }
 

@@ -18,12 +18,12 @@ public sealed class NodeStore : IDisposable
     private readonly DataLock _lock;
     private readonly Database _file;
 
-    private NodeStore(string dataDirectory, DataLock directory, Database file)
+    private NodeStore(string dataDirectory, DataLock directory, Database file, ChainStore chain)
     {
         DataDirectory = dataDirectory;
         _lock = directory;
         _file = file;
-        Chain = new ChainStore(file);
+        Chain = chain;
         VoteLog = new VoteLog(dataDirectory, file, Chain);
         Holds = new RestoreHolds(file);
         Gaps = new DataGaps(file);
@@ -91,8 +91,9 @@ public sealed class NodeStore : IDisposable
         Database? file = null;
         try
         {
-            file = OpenFile(dataDirectory, extensions, out Salvaged? salvaged, out string? problem);
-            return new NodeStore(dataDirectory, directory, file)
+            (file, Lazy<ChainStore> chain) =
+                OpenFile(dataDirectory, extensions, out Salvaged? salvaged, out string? problem);
+            return new NodeStore(dataDirectory, directory, file, chain.Value)
             {
                 Salvaged = salvaged,
                 VoteLogProblem = problem,
@@ -120,7 +121,7 @@ public sealed class NodeStore : IDisposable
     /// </summary>
     internal static Database OpenFile(
         string dataDirectory, ImmutableArray<StoreExtension> extensions) =>
-        OpenFile(dataDirectory, extensions, out _, out _);
+        OpenFile(dataDirectory, extensions, out _, out _).File;
 
     /// <summary>Writes the batch to the database; it is on disk when this returns.</summary>
     /// <exception cref="StoreFailedException">It did not get there; the node must stop.</exception>
@@ -185,7 +186,8 @@ public sealed class NodeStore : IDisposable
         _lock.Dispose();
     }
 
-    private static Database OpenFile(
+    /// <summary>Opening the chain decodes its newest blocks, so it is done at most once.</summary>
+    private static (Database File, Lazy<ChainStore> Chain) OpenFile(
         string dataDirectory, ImmutableArray<StoreExtension> extensions, out Salvaged? salvaged,
         out string? logProblem)
     {
@@ -195,8 +197,9 @@ public sealed class NodeStore : IDisposable
             out salvaged);
         try
         {
-            logProblem = VoteLogReplay.Run(dataDirectory, file);
-            return file;
+            Lazy<ChainStore> chain = new(() => new ChainStore(file));
+            logProblem = VoteLogReplay.Run(dataDirectory, file, chain);
+            return (file, chain);
         }
         catch
         {

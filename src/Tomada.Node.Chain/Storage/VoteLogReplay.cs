@@ -13,7 +13,7 @@ internal static class VoteLogReplay
 {
     /// <summary>Replays and deletes the log. Returns what is wrong with it, or null.</summary>
     /// <exception cref="DataDirectoryException">The file cannot be read or deleted.</exception>
-    public static string? Run(string dataDirectory, Database file)
+    public static string? Run(string dataDirectory, Database file, Lazy<ChainStore> chain)
     {
         string path = Path.Combine(dataDirectory, VoteLogFile.Name);
         try
@@ -29,7 +29,7 @@ internal static class VoteLogReplay
             }
 
             string? problem = mark is not null && (mark.IsOpen || log is not null)
-                ? Replay(file, mark, log)
+                ? Replay(file, chain, mark, log)
                 : null;
             File.Delete(path);
             return problem is null ? null : $"{path} {problem}";
@@ -49,7 +49,8 @@ internal static class VoteLogReplay
             .SelectMany(record => VoteLogRecord.Read(record).Blocks)
             .LastOrDefault()?.Height ?? 0;
 
-    private static string? Replay(Database file, VoteLogMark mark, byte[]? log)
+    private static string? Replay(
+        Database file, Lazy<ChainStore> blocks, VoteLogMark mark, byte[]? log)
     {
         // Records are appended only after their stamp is in the database.
         if (!mark.IsOpen && !HasOtherRecords(log, mark.Stamp))
@@ -70,7 +71,7 @@ internal static class VoteLogReplay
             : VoteLogFile.Read(log, mark.Stamp, mark.Bytes);
         List<StoreBatch> batches = records.ConvertAll(VoteLogRecord.Read);
         List<AppendedBlock> logged = [.. batches.SelectMany(each => each.Blocks)];
-        ChainStore chain = new(file);
+        ChainStore chain = blocks.Value;
         ImmutableArray<AppendedBlock> missing = Following(chain.TipHeight, logged);
 
         // Each block is in the log before it is in the database.
@@ -96,6 +97,7 @@ internal static class VoteLogReplay
 
             return (mark with { Bytes = 0 }).Write(db);
         });
+        chain.Appended(missing);
         return problem;
     }
 

@@ -162,7 +162,7 @@ internal static partial class Takeover
     private static void ApplyStopped(PairNode node, Database file)
     {
         // The segment may add blocks, and a start indexes the transactions of only the newest.
-        new WaitingPlaces(file, new ChainStore(file).ReadBlock).WriteAll(file);
+        new ChainStore(file).CompleteIndex();
         ApplySegment(node, work => file.Write(work), new CopiedPlaces());
     }
 

@@ -74,16 +74,10 @@ public static class NodeLimits
     public const int SnapshotsKept = 2;
 
     /// <summary>
-    /// Minimum number of log entries between two snapshots. A larger state waits for one entry per
-    /// state record, so the cost per entry stays constant.
+    /// Minimum number of log entries between two snapshots. A large state waits until replaying
+    /// them would cost as much as writing it.
     /// </summary>
     public const long SnapshotEntriesMin = 10_000;
-
-    /// <summary>
-    /// Maximum number of log entries between two snapshots, unless replaying them costs less than
-    /// writing the state.
-    /// </summary>
-    public const long SnapshotEntriesMax = 100_000;
 
     /// <summary>State records that cost as much to write as one log entry costs to replay.
     /// </summary>

@@ -161,7 +161,7 @@ public static class LocalRestore
 
         // A start looks for unindexed transactions only in the newest blocks.
         ChainStore chain = new(file);
-        new WaitingPlaces(file, chain.ReadBlock).WriteAll(file);
+        chain.CompleteIndex();
         return MetaRows.Read(file, MetaRecord.GenesisKey) is null ? null : chain.TipHeight;
     }
 

@@ -7,8 +7,8 @@ public sealed class SnapshotTimingTests
 {
     [Theory]
     [InlineData(50, 10_000)]
-    [InlineData(60_000, 60_000)]
-    [InlineData(300_000, 100_000)]
+    [InlineData(60_000, 10_000)]
+    [InlineData(320_000, 20_000)]
     [InlineData(2_000_000, 125_000)]
     public void The_interval_follows_the_cost_of_a_snapshot(long records, long entries) =>
         Assert.Equal(entries, SnapshotKeeper.IntervalOf(records, NodeLimits.SnapshotEntriesMin));

@@ -57,6 +57,21 @@ public class TripInvariantsTests
         AssertBroken("stays until its legs have ended");
     }
 
+    [Fact]
+    public void Only_the_replay_of_a_stored_block_skips_the_check()
+    {
+        Assert.Throws<InvariantBrokenException>(() => Run(isReplay: false));
+        Assert.NotNull(Run(isReplay: true));
+
+        AppliedBlock Run(bool isReplay)
+        {
+            Working block = new(_block.Parent, _block.Time) { IsReplay = isReplay };
+            Booking nobodys = new(LedgerWorld.Slot(0), new LegId(new TripId(Digest.Zero), 1));
+            block.Calendar.Put(s_evse, block.Calendar.Get(s_evse).Insert(0, nobodys));
+            return BlockExecution.Run(block, new([]), [], LedgerWorld.A, null, LedgerWorld.Verify);
+        }
+    }
+
     private void AssertBroken(string said) => Assert.Contains(
         said,
         Assert.Throws<InvariantBrokenException>(() => Invariants.CheckChanged(_block)).Message,

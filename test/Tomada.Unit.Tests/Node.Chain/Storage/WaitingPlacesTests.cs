@@ -70,6 +70,60 @@ public sealed class WaitingPlacesTests : IDisposable
         AssertFound(store, 2, gap);
     }
 
+    [Fact]
+    public void A_start_after_a_crash_decodes_the_newest_blocks_only_once()
+    {
+        const int gap = PerBlock + 1;
+        using NodeStore store = NodeStore.Open(_directory.Path);
+        for (int at = 0; at < Blocks; at++)
+        {
+            store.Write(new StoreBatch { Blocks = [Stored(at, gap)] });
+        }
+
+        store.VoteLog.FileBytes = 8_192;
+        store.Append(new StoreBatch { Votes = [new(Blocks + 1, 1, 0, [0])] });
+        using TempDirectory crashed = Copy(StoreFile.Name + "-wal", VoteLogFile.Name);
+        store.VoteLog.Close();
+        using TempDirectory stopped = Copy(StoreFile.Name + "-wal");
+
+        long once = CountAllocated(stopped);
+        Assert.InRange(CountAllocated(crashed), 0, once * 3 / 2);
+
+        static long CountAllocated(TempDirectory directory)
+        {
+            long before = GC.GetAllocatedBytesForCurrentThread();
+            NodeStore.Open(directory.Path).Dispose();
+            return GC.GetAllocatedBytesForCurrentThread() - before;
+        }
+    }
+
+    [Fact]
+    public void Blocks_that_only_the_vote_log_had_are_found_after_a_start()
+    {
+        const int gap = PerBlock + 1;
+        using NodeStore store = NodeStore.Open(_directory.Path);
+        store.Append(new StoreBatch { Blocks = [Stored(0, gap)] });
+        using TempDirectory crashed = Copy(StoreFile.Name + "-wal");
+        store.Append(new StoreBatch { Blocks = [Stored(1, gap)] });
+        store.Append(new StoreBatch { Blocks = [Stored(2, gap)] });
+        CopyTo(crashed, VoteLogFile.Name);
+
+        using NodeStore again = NodeStore.Open(crashed.Path);
+
+        Assert.Equal((3, null), (again.Chain.TipHeight, again.VoteLogProblem));
+        AssertFound(again, 3, gap);
+    }
+
+    private TempDirectory Copy(params string[] besideDatabase)
+    {
+        TempDirectory copy = new();
+        Array.ForEach([StoreFile.Name, .. besideDatabase], name => CopyTo(copy, name));
+        return copy;
+    }
+
+    private void CopyTo(TempDirectory copy, string name) => File.WriteAllBytes(
+        Path.Combine(copy.Path, name), OpenFile.Read(Path.Combine(_directory.Path, name)));
+
     private static void AssertFound(NodeStore store, int blocks, int gap)
     {
         foreach (AppendedBlock block in Enumerable.Range(0, blocks).Select(at => Stored(at, gap)))
