@@ -16,6 +16,7 @@ public sealed class Database : IDisposable
     private readonly Lock _writing = new();
     private readonly ConcurrentBag<SqliteConnection> _readers = [];
     private readonly List<Action> _afterSync = [];
+    private readonly ConcurrentQueue<Action<SqliteConnection>> _deferred = [];
     private readonly DatabaseSpec _spec;
     private readonly string _path;
     private readonly SqliteConnection _writer;
@@ -112,6 +113,13 @@ public sealed class Database : IDisposable
     public Task<T> WriteAsync<T>(Func<SqliteConnection, T> work) => _queue.WriteAsync(work);
 
     public Task WriteAsync(Action<SqliteConnection> work) => _queue.WriteAsync(work);
+
+    /// <summary>
+    /// Lets statements run at the start of the next write, whose sync they share. Reads do not see
+    /// them until then. They are dropped if that write fails or never comes, so use it only for a
+    /// change that can be derived again.
+    /// </summary>
+    public void Defer(Action<SqliteConnection> work) => _deferred.Enqueue(work);
 
     /// <summary>
     /// Call it inside a write. The action runs once that write is on disk, in the order of the
@@ -293,7 +301,7 @@ public sealed class Database : IDisposable
         {
             SetSyncing(sync);
             _isInWrite = true;
-            T result = connection.Transact(work, Syncs, sync ? _revision : null);
+            T result = connection.Transact(RunAll, Syncs, sync ? _revision : null);
             _isInWrite = false;
             written?.Invoke();
             Array.ForEach(TakeAfterSync(), action => action());
@@ -307,6 +315,16 @@ public sealed class Database : IDisposable
         {
             _isInWrite = false;
             _afterSync.Clear();
+        }
+
+        T RunAll(SqliteConnection db)
+        {
+            while (_deferred.TryDequeue(out Action<SqliteConnection>? earlier))
+            {
+                earlier(db);
+            }
+
+            return work(db);
         }
     }
 

@@ -37,4 +37,33 @@ public sealed class StoredSizeTests
             plain, RowHash.Of("cpo_sessions", $"{id}", plain)));
         Assert.Equal(plain, CpoSession.Codec.Encode(store.Find(id)!));
     }
+
+    [Fact]
+    public async Task A_save_writes_only_the_indexes_that_change()
+    {
+        await using CpoWorld world = new();
+        ReportRequest report = await world.BeginAsync();
+        await world.SendAsync(report);
+        CpoSession session = world.Cpo.Store.Find(CpoWorld.IdOf(report))!;
+        using Unpacked folder = new();
+        using NodeStore database = NodeStore.Open(folder.Path, CpoStore.Extension);
+        CpoStore store = new(database, world.Cpo.Wall);
+        await store.SaveAsync(session with { Home = CpoWorld.Owner, Grant = null });
+        await store.SaveAsync(session);
+
+        long withoutState = await CountPagesAsync(session with { Stop = "enough" });
+        long withState = await CountPagesAsync(session with { State = CpoState.Reporting });
+
+        Assert.Equal((1, 3), (withoutState, withState));
+        Assert.Single(store.List(new(CpoState.Reporting, Home: CpoWorld.Home), long.MaxValue, 9));
+        Assert.NotNull(store.FindByGrant(session.Grant!.Id));
+
+        async Task<long> CountPagesAsync(CpoSession next)
+        {
+            const int frameBytes = 4_096 + 24;
+            Assert.True(database.Database.Checkpoint());
+            await store.SaveAsync(next);
+            return new FileInfo(Path.Combine(folder.Path, "node.db-wal")).Length / frameBytes;
+        }
+    }
 }

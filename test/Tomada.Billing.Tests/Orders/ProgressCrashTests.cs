@@ -12,6 +12,13 @@ namespace Tomada.Billing.Tests.Orders;
 /// <summary>A reading is synced once, and no crash takes it from a bill.</summary>
 public sealed class ProgressCrashTests
 {
+    private static readonly Message[] s_session =
+    [
+        Active("S1", 0), Active("S1", 0) with { End = 1, Kwh = 0.1m },
+        Active("S1", 0) with { End = 2, Kwh = 0.2m }, Completed("S1", 0, 4, 0.4m),
+        Cdr("C1", 0, 4, 0.4m, "S1"),
+    ];
+
     [Fact]
     public Task A_backends_update_costs_one_sync() => PlayAsync(async world =>
     {
@@ -30,6 +37,43 @@ public sealed class ProgressCrashTests
 
         Assert.Equal(400, world.Sessions.Single().Last.EnergyWh);
         Assert.Equal(400, AtEmsp(world).Progress!.EnergyWh);
+    });
+
+    [Fact]
+    public Task A_backends_session_is_synced_only_when_it_must_be() => PlayAsync(async world =>
+    {
+        await world.PassUntilAsync(4);
+        (int ocpi, int cpo, _) = CountSyncs(world);
+
+        foreach (Message each in s_session)
+        {
+            await world.PushAsync(each);
+            await world.Network.Time.PassAsync(2);
+        }
+
+        Assert.Equal(CpoState.Billed, world.Sessions.Single().State);
+        Assert.Equal((8, 7), (CountSyncs(world).Ocpi - ocpi, CountSyncs(world).Cpo - cpo));
+    });
+
+    /// <summary>The crash takes the last message's mark, and the note that the end was sent.
+    /// </summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(4)]
+    [InlineData(5)]
+    public Task A_crash_after_an_answer_leaves_the_bill(int answered) => PlayAsync(async world =>
+    {
+        await world.PassUntilAsync(4);
+        await world.PushAsync(s_session[..answered]);
+
+        await world.CrashAsync();
+        await world.SendAsync(s_session[answered..]);
+
+        Assert.Equal((1, 400), (world.Cdrs.Single().Session.Attempt, world.Cdrs[0].EnergyWh));
+        Assert.Equal(40, world.Cdrs[0].DriverTotal.Amount);
+        Assert.True(world.Sessions is [{ State: CpoState.Billed, IsOpen: false }]);
+        Assert.Empty(world.Problems);
     });
 
     [Fact]

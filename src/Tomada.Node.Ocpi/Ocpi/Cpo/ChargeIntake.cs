@@ -213,11 +213,25 @@ internal sealed class ChargeIntake(
                 return null;
             }
 
+            if (why is null && MayMarkLater(stored, given))
+            {
+                context.Database.Defer(db => ReceivedObjects.MarkApplied(db, stored));
+                return null;
+            }
+
             // The write is queued before a neighbor can mark the object as waiting again.
             finished = FinishAsync(stored, why);
             return why;
         }
     }
+
+    /// <summary>
+    /// An object whose mark is lost is applied again. A meter update would then get a later time,
+    /// and a problem must leave the list at once.
+    /// </summary>
+    private bool MayMarkLater(ReceivedObject stored, ChargeFields given) =>
+        (given.IsEnded || stored.Charge is null)
+        && !context.Problems.Has(stored.Connection, WaitingProblem, stored.Name);
 
     private async Task RecoverAllAsync()
     {

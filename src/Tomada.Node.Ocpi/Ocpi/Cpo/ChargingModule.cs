@@ -115,7 +115,9 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     {
         int running = _charges.RunningSince(_context.Clock.GetUtcNow() - CpoLimits.SilenceMax)
             .Count(each => _evses.Find(each)?.Connection == partner.Name);
-        long waiting = _context.Database.Read(db => db.Number(
+
+        // Only a write sees the deferred marks.
+        long waiting = _context.Database.Write(db => db.Number(
             "SELECT count(*) FROM cpo_objects WHERE is_applied = 0 AND connection = ?1",
             partner.Name));
         return running + waiting == 0
@@ -144,8 +146,10 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     public async Task RunRoundAsync(CancellationToken ct)
     {
         await _intake.RecoverAsync();
-        List<ReceivedObject> waiting = _context.Database.Read(db => ReceivedObjects.Waiting(
-            db, _retriedThrough, BackendChargingLimits.RetriesPerRoundMax));
+
+        // Only a write sees the deferred marks.
+        List<ReceivedObject> waiting = await _context.Database.WriteAsync(db =>
+            ReceivedObjects.Waiting(db, _retriedThrough, BackendChargingLimits.RetriesPerRoundMax));
         _retriedThrough =
             waiting.Count == BackendChargingLimits.RetriesPerRoundMax ? waiting[^1].Number : 0;
         foreach (ReceivedObject each in waiting)

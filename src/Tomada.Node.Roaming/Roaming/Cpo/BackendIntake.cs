@@ -23,18 +23,23 @@ internal sealed record BackendPayer(
 /// </summary>
 internal sealed class BackendIntake(
     HandlerLedger ledger, TimeProvider wall, SessionBook book, SessionPricing pricing,
-    ReportIntake reports, LegUse legs)
+    ReportIntake reports, LegUse legs, SessionBilling billing)
 {
     /// <summary>A new CDR must not undo a write-off or a correction by staff.</summary>
     public static HoldCause Reissued { get; } = new(HoldCode.CdrReissued);
 
     /// <summary>Stores a report. The same report again changes nothing.</summary>
-    /// <returns>Null if too many sessions are open.</returns>
-    public Task<CpoSession?> ReportAsync(BackendReport given, BackendPayer payer)
+    /// <returns>The session before the checks of its end. Null if too many are open.</returns>
+    public async Task<CpoSession?> ReportAsync(BackendReport given, BackendPayer payer)
     {
         given = given with { Report = reports.Bounded(given.Report) };
         Digest id = CpoSession.IdOf(given.Report.Evse, given.Report.Session.ToString());
-        return book.UpdateAsync(id, known => known switch
+        CpoSession? reported = null;
+        CpoSession? stored = await book.UpdateAsync(
+            id, known => (reported = Take(known)) is null ? null : billing.EndIfReady(reported));
+        return reported ?? stored;
+
+        CpoSession? Take(CpoSession? known) => known switch
         {
             null => Create(id, given, payer),
             _ when CompletesEnd(known, given) => Replace(known, Accumulate(known, given), payer),
@@ -42,7 +47,7 @@ internal sealed class BackendIntake(
             _ when given.Stage <= BackendStage.Ended =>
                 Follow(known, Accumulate(known, given), payer),
             _ => Replace(known, given, payer),
-        });
+        };
     }
 
     /// <summary>Lists the backends' sessions that have not ended.</summary>

@@ -51,7 +51,7 @@ internal sealed class CpoService
         StandingCovers covers = new(ledger, Store, _book, pricing, checks);
         Cards = new CardAuthorizer(ledger, calls, cards, wall, Store, pricing, checks, covers);
         Reports = new ReportIntake(ledger, wall, Store, _book, pricing);
-        BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
+        BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs, _billing);
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
         Fees = new FeeJudge(database, ledger, wall, options);
         _createWorker = id => new SessionWorker(

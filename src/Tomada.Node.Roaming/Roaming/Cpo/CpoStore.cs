@@ -45,6 +45,30 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private const string Fees = "cpo_fees";
     private const string IsFinished = "is_open = 0 AND needs_review = 0";
 
+    // SQLite rewrites the indexes of every assigned column, even if its value stays the same.
+    private const string SetContent =
+        "SET changed_ms = ?9, bytes = ?10, sha256 = ?11, energy_wh = ?13, amount = ?15";
+
+    private const string AndState =
+        ", (state, is_open, needs_review, recorded_day, currency) = (?3, ?4, ?5, ?12, ?14)";
+
+    private const string WithSameKeys =
+        "WHERE id = ?1 AND (grant_id, home, evse, started_ms) IS (?2, ?6, ?7, ?8)";
+
+    /// <summary>The ways to save a session, from the cheapest to the one that always applies.
+    /// </summary>
+    private static readonly string[] s_saves =
+    [
+        $"UPDATE cpo_sessions {SetContent} {WithSameKeys} "
+            + "AND (state, is_open, needs_review, recorded_day, currency) "
+            + "IS (?3, ?4, ?5, ?12, ?14)",
+        $"UPDATE cpo_sessions {SetContent}{AndState} {WithSameKeys}",
+        "INSERT INTO cpo_sessions VALUES "
+            + "(NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15) "
+            + $"ON CONFLICT (id) DO UPDATE {SetContent}{AndState}, "
+            + "(grant_id, home, started_ms) = (?2, ?6, ?8)",
+    ];
+
     private readonly UnsavedProgress<Digest, CpoSession> _unsaved =
         new(CpoLimits.ProgressSaveInterval);
 
@@ -114,6 +138,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             id TEXT PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
         """,
         FeeRows.Migration,
+        "DROP INDEX IF EXISTS cpo_sessions_recorded;",
     ])
     {
         LargeTables = [Sessions],
@@ -343,18 +368,16 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             _finishedMs = changedMs = Math.Max(changedMs, _finishedMs.Value + 1);
         }
 
-        connection.Execute(
-            "INSERT INTO cpo_sessions VALUES "
-            + "(NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15) "
-            + "ON CONFLICT (id) DO UPDATE SET grant_id = ?2, state = ?3, is_open = ?4, "
-            + "needs_review = ?5, home = ?6, started_ms = ?8, changed_ms = ?9, bytes = ?10, "
-            + "sha256 = ?11, recorded_day = ?12, energy_wh = ?13, currency = ?14, amount = ?15",
+        object[] values =
+        [
             id, grant, (int)session.State, session.IsOpen ? 1 : 0, session.NeedsReview ? 1 : 0,
             $"{session.Home}", session.Report.Evse.ToString(),
             (session.Corrected?.Start ?? session.Report.StartedAt).UnixMs,
             changedMs, bytes, RowHash.Of(Sessions, id, bytes),
             isRecorded ? DayRows.DayOf(session.Total.At) : DBNull.Value, session.Total.EnergyWh,
-            $"{owed?.Currency}", owed?.Amount ?? 0);
+            $"{owed?.Currency}", owed?.Amount ?? 0,
+        ];
+        _ = s_saves.First(sql => connection.Execute(sql, values) > 0);
         connection.Execute("DELETE FROM cpo_grants WHERE id = ?1", grant);
         if (_unsaved.Find(session.Id) is { } progress)
         {

@@ -97,6 +97,18 @@ internal sealed class SessionBilling(
     }
 
     /// <summary>
+    /// Checks a final report at once, so that one write stores the report and the result. Any other
+    /// session is left to its worker. Call it within the book's update.
+    /// </summary>
+    public CpoSession EndIfReady(CpoSession session) =>
+        session is { Voucher: not null, Report.SignedValues: null }
+        && BillingPolicy.NextTask(session) == SessionTask.End
+        && DoubtInvoice(session) is null
+        && !AwaitsArchive(session)
+            ? HoldIfOverlapping(End(session))
+            : session;
+
+    /// <summary>
     /// Holds a session that overlaps another. Call it within the book's update, so that of two
     /// sessions that end together, the second sees the first.
     /// </summary>

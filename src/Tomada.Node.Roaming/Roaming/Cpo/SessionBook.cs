@@ -9,7 +9,8 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <summary>
 /// The current version of every session. Open sessions are in memory, and the others are read from
 /// the database. Changes are applied one at a time, and are on disk before anything acts on them.
-/// The exception is a reading that a gateway or the OCPI bridge has already synced.
+/// The exceptions are a reading that a gateway or the OCPI bridge has already synced, and the note
+/// that the end of a backend's session was sent.
 /// </summary>
 internal sealed class SessionBook
 {
@@ -146,7 +147,8 @@ internal sealed class SessionBook
             if (change(before) is { } after)
             {
                 bool isPostponed = entry is not null && saved.IsCompletedSuccessfully
-                    && IsCopiedProgress(entry.Session, after) && _store.TrySaveLater(after);
+                    && (IsCopiedProgress(entry.Session, after) || IsSentEnd(entry.Session, after))
+                    && _store.TrySaveLater(after);
                 (result, saved) = (after, isPostponed ? saved : _store.SaveAsync(after));
                 Put(after, saved);
                 Reviews.Put(after);
@@ -256,6 +258,16 @@ internal sealed class SessionBook
         // The first energy prevents a no-show fee, which may be due right after a restart.
         return before.HasCharged == after.HasCharged && hasSameClock && after == copy;
     }
+
+    /// <summary>
+    /// Returns whether only the end was sent, which is repeated after a crash. The amount cannot
+    /// depend on the response, because the eMSP's own voucher covers the cost.
+    /// </summary>
+    private static bool IsSentEnd(CpoSession before, CpoSession after) =>
+        before is { State: CpoState.Reporting, Backend: not null, Decided: null, IsEndSent: false }
+        && before is { Voucher.Standing: null }
+        && before.CappedCost == before.Cost
+        && after == before with { IsEndSent = true };
 
     private void Put(CpoSession session, Task saved)
     {

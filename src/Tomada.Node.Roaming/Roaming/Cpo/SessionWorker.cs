@@ -25,6 +25,7 @@ internal sealed class SessionWorker(
     private readonly RetryTimer _billing = new(s_retry, wall);
     private ReportRequest? _tried;
     private ReportRequest? _sent;
+    private ReportRequest? _settled;
     private Timestamp? _failingSince;
     private string? _acknowledgedStop;
     private bool _hasAsked;
@@ -221,6 +222,13 @@ internal sealed class SessionWorker(
     /// <summary>Looks after a session that has ended. Returns how long nothing is due.</summary>
     private async Task<TimeSpan> SettleAsync(CpoSession session, CancellationToken ct)
     {
+        // A backend's report can arrive already ended, and must not wait for an earlier pause.
+        if (session.Backend is not null && !ReferenceEquals(_settled, session.Report))
+        {
+            _settled = session.Report;
+            _calls.Reset(TimeSpan.Zero);
+        }
+
         // The eMSP is asked first, so that it learns the card and can sign for more.
         if ((_hasAsked || session.IsEndSent) && await emsp.TryAdoptStandingAsync(session))
         {
@@ -350,12 +358,13 @@ internal sealed class SessionWorker(
         // A session that is too late to bill still shows that its driver came.
         await fees.ReviewAsync(known);
 
-        // Staff may have decided again during the call, even if they changed only the amount.
-        // Otherwise the cap is now final, and may end a hold.
+        // Staff may have decided again during the call, even if they changed only the amount,
+        // or the backend may have sent its CDR. Otherwise the cap is now final, and may end a hold.
         _finalRaises = 0;
         await book.UpdateAsync(id, now =>
             now!.State == session.State && now.Total == session.Total
                 && ReferenceEquals(now.Correction, session.Correction)
+                && ReferenceEquals(now.Backend, session.Backend)
                 ? (now with { IsEndSent = true }).Apply(billing.ReadFacts(now))
                 : null);
         return true;

@@ -254,6 +254,21 @@ public sealed class DatabaseTests : IDisposable
     }
 
     [Fact]
+    public async Task A_deferred_write_runs_before_the_next_one_and_fails_with_it()
+    {
+        using Database database = Open("ocpi.db", Probe);
+        database.Defer(db => Insert(db, 1));
+        Assert.Empty(Rows(database));
+        Assert.Equal(1, await database.WriteAsync(db => db.Number("SELECT count(*) FROM probe")));
+
+        database.Defer(db => Insert(db, 2));
+        Assert.Throws<FormatException>(() => database.Write<int>(_ => throw new FormatException()));
+        database.Write(db => Insert(db, 3));
+
+        Assert.Equal([1, 3], Rows(database));
+    }
+
+    [Fact]
     public async Task A_queue_keeps_its_order_and_its_limits()
     {
         using Database database = Open("staff.db", Probe);
