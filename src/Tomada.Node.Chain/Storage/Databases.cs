@@ -21,15 +21,13 @@ internal static class Databases
     // Each write empties the caches of all readers, and the operating system caches the file.
     private const string SmallCache = "PRAGMA cache_size = -256;";
 
-    // A batch would otherwise write the undo log of its savepoints to a temporary file.
-    private const string UndoesInMemory = "PRAGMA temp_store = MEMORY;";
-
     public static DatabaseSpec Ocpi { get; } =
         new("ocpi.db", FailurePolicy.Reject, BackupClass.Essential, ShippingOrder: 1)
         {
             Marker = VersionMarker.Parts,
             HasPageChecksums = true,
-            WriterSettings = Erases + ShrinksLog + UndoesInMemory + "PRAGMA cache_size = -2048;",
+            WriterSettings = Erases + ShrinksLog + "PRAGMA cache_size = -2048;",
+            UndoesInMemory = true,
             ReaderSettings = SmallCache,
         };
 
@@ -39,7 +37,8 @@ internal static class Databases
             Marker = VersionMarker.StrictParts,
 
             // On macOS, only fullfsync also flushes the disk's own cache.
-            WriterSettings = "PRAGMA fullfsync = ON;" + UndoesInMemory,
+            WriterSettings = "PRAGMA fullfsync = ON;",
+            UndoesInMemory = true,
             DescribeNewer = (part, version) =>
                 $"The database schema '{part.Name}' has version {version}, but this version of "
                 + $"Tomada supports only up to {part.Migrations.Length}. Install the newer version "

@@ -56,6 +56,10 @@ public sealed record DatabaseSpec(
     /// <summary>Pragmas for connections that write.</summary>
     public string WriterSettings { get; init; } = "";
 
+    /// <summary>Whether the writer keeps the undo log of its savepoints in memory. A migration or a
+    /// rewrite still uses temporary files, because it can need the size of the database.</summary>
+    public bool UndoesInMemory { get; init; }
+
     /// <summary>Pragmas for connections that only read.</summary>
     public string ReaderSettings { get; init; } = "";
 

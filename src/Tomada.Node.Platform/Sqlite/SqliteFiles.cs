@@ -31,6 +31,11 @@ internal static class SqliteFiles
             }
 
             Migrations.Run(db, spec);
+            if (spec.UndoesInMemory)
+            {
+                db.RunScript("PRAGMA temp_store = MEMORY");
+            }
+
             return db;
         }
         catch
