@@ -365,6 +365,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
     {
         _own.Start(state, ct);
         _stations.Start(state);
+        _stations.Check(_stations.Evses);
         _conflicts.Start(state);
         _news.Check(state.Calendar.Keys);
         _clearing.Start(state);

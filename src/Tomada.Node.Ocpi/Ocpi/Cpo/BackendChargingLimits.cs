@@ -27,6 +27,10 @@ internal static class BackendChargingLimits
     /// <summary>The most changed cards that are remembered. After more, all are compared.</summary>
     public const int ChangedCardsMax = 20_000;
 
+    /// <summary>Requests to an eMSP for one card of a backend, while it is still deciding.
+    /// </summary>
+    public const int UndecidedRequestsMax = 8;
+
     /// <summary>The most commands that wait for their result. Further ones are rejected.</summary>
     public const int OpenCommandsMax = 10_000;
 

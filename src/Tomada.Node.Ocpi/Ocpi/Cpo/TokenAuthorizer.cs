@@ -114,12 +114,13 @@ internal sealed class TokenAuthorizer(
         }
 
         List<EvseId> covered = Coverable(state, all.Select(each => each.Id));
-        CardVerdict verdict = await DecideAsync(location, covered, new(card.Id), ct);
+        long askedAt = context.Clock.GetTimestamp();
+        CardVerdict verdict = await DecideAsync(location, covered, new(card.Id), askedAt, ct);
         Leg? leg = state.FindLeg(verdict.Leg?.Leg);
         if (leg is { State: not LegState.Confirmed })
         {
             leg = null;
-            verdict = await DecideAsync(location, covered, new(card.Id, AdHoc: true), ct);
+            verdict = await DecideAsync(location, covered, new(card.Id, AdHoc: true), askedAt, ct);
         }
 
         if (verdict.Reply is not { } reply)
@@ -151,18 +152,19 @@ internal sealed class TokenAuthorizer(
     /// <summary>Repeats an undecided request, which a station would do but a backend does not.
     /// </summary>
     private async Task<CardVerdict> DecideAsync(
-        LocationId location, List<EvseId> covered, AuthorizeRequest card, CancellationToken ct)
+        LocationId location, List<EvseId> covered, AuthorizeRequest card, long askedAt,
+        CancellationToken ct)
     {
-        long startedAt = context.Clock.GetTimestamp();
-        CardVerdict verdict;
-        do
+        for (int requests = 1; ; requests++)
         {
-            verdict = await cpo.Cards.AuthorizeAsync($"{location}", covered, card, ct);
+            CardVerdict verdict = await cpo.Cards.AuthorizeAsync($"{location}", covered, card, ct);
+            if (verdict.Result != "undecided"
+                || requests == BackendChargingLimits.UndecidedRequestsMax
+                || context.Clock.GetElapsedTime(askedAt) >= BackendChargingLimits.UndecidedMax)
+            {
+                return verdict;
+            }
         }
-        while (verdict.Result == "undecided"
-            && context.Clock.GetElapsedTime(startedAt) < BackendChargingLimits.UndecidedMax);
-
-        return verdict;
     }
 
     private OcpiReply Reject(OcpiRequest request, AcceptedCard card, CardVerdict verdict)
