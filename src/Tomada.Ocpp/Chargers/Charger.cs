@@ -44,6 +44,10 @@ internal sealed class Charger
     private long _askedAt;
     private bool _isThere;
 
+    // While only silence can end its rest, a heartbeat and its response need no check.
+    private bool _isResting;
+    private bool _skipsResponse;
+
     public Charger(
         ChargerConfig config, CompanyLine company, string folder, GatewayStore store,
         GatewayOptions options, IProgress<ChargerEvent> progress)
@@ -135,6 +139,7 @@ internal sealed class Charger
         _reservations.Connected();
         Manager.Connected(line);
         NoteHeard();
+        _parts.Wakeup.Set();
         Task greeting = greeter.RunAsync();
         await link.RunAsync(
             call =>
@@ -248,6 +253,7 @@ internal sealed class Charger
         while (true)
         {
             Task pause = Task.Delay(OcppLimits.WatchInterval, Wall, ct);
+            Interlocked.Exchange(ref _isResting, false);
             TimeSpan silent = Wall.GetElapsedTime(Interlocked.Read(ref _heardAt));
             bool isHeard =
                 Interlocked.Read(ref _heardAt) != 0 && silent < _parts.Patience.SilenceMax;
@@ -287,14 +293,20 @@ internal sealed class Charger
             return Due.Now;
         }
 
+        TimeSpan? timeout = _transactions.FindTimeout();
+        Interlocked.Exchange(ref _isResting, isHeard && timeout is null);
         TimeSpan? silent = isHeard ? Wall.GetElapsedTime(Interlocked.Read(ref _heardAt)) : null;
         TimeSpan?[] limits =
         [
-            _parts.Patience.SilenceAsked - silent, _parts.Patience.SilenceMax - silent,
-            _transactions.FindTimeout(), OcppLimits.IdleWatchMax,
+            ToWholeSecond(_parts.Patience.SilenceAsked - silent),
+            _parts.Patience.SilenceMax - silent, timeout, OcppLimits.IdleWatchMax,
         ];
         return Due.In(limits.Min()!.Value);
     }
+
+    /// <summary>Shortens a wait, so that the timers of many stations fire together.</summary>
+    private TimeSpan? ToWholeSecond(TimeSpan? wait) => wait - TimeSpan.FromTicks(
+        (Wall.GetElapsedTime(0) + wait.GetValueOrDefault()).Ticks % TimeSpan.TicksPerSecond);
 
     /// <summary>Runs periodic work. After a failure, such as a full disk, the next tick retries.
     /// </summary>
@@ -327,7 +339,15 @@ internal sealed class Charger
             _parts.Contact.Heard();
         }
 
-        _parts.Wakeup.Set();
+        bool isRoutine = isFromCharger
+            ? Volatile.Read(ref _isResting) && message.AsSpan().IndexOf("\"Heartbeat\","u8) >= 0
+            : Volatile.Read(ref _skipsResponse);
+        Volatile.Write(ref _skipsResponse, isFromCharger && isRoutine);
+        if (!isRoutine)
+        {
+            _parts.Wakeup.Set();
+        }
+
         Keep(isFromCharger, message);
         if (_isTraced)
         {
@@ -353,7 +373,6 @@ internal sealed class Charger
     {
         Interlocked.Exchange(ref _heardAt, Wall.GetTimestamp());
         _connectors.SetSilent(false);
-        _parts.Wakeup.Set();
     }
 
     /// <summary>What the station tells, and what the charger must be told because of it.</summary>
