@@ -100,6 +100,7 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
     {
         lock (_gate)
         {
+            _files.Dispose();
             _logs.ForEach(each => each.Dispose());
             _logs.Clear();
             (_applied, _written) = (null, null);

@@ -5,13 +5,15 @@ namespace Tomada.Node.Backup.Shipping;
 /// <summary>
 /// Finds the shipped files that may have changed. Each search lists all folders except those of
 /// charging stations, of which there can be thousands. Their files are replaced by renaming, which
-/// changes the folder's time whichever process does it, so only that time is checked. A slow sweep
-/// finds the files that were edited in place.
+/// changes the folder's time whichever process does it, so only that time is checked. If there are
+/// many, the operating system reports which ones changed. A slow sweep finds the files that were
+/// edited in place.
 /// </summary>
 /// <param name="directory">The data directory.</param>
 /// <param name="wall">Paces the checks.</param>
 /// <param name="report">Receives the path of each such file, and whether it exists.</param>
 internal sealed class FileSearch(string directory, TimeProvider wall, Action<string, bool> report)
+    : IDisposable
 {
     public const string Chargers = "ocpp/chargers/";
 
@@ -27,21 +29,38 @@ internal sealed class FileSearch(string directory, TimeProvider wall, Action<str
     private readonly Folder _root = new("", Path.GetFullPath(directory));
     private readonly Queue<Folder> _toCheck = [];
     private readonly Queue<Folder> _toSweep = [];
+    private readonly Dictionary<string, Folder> _ofChargers = [];
+    private readonly HashSet<Folder> _unsettled = [];
     private long _searchedAt = wall.GetTimestamp();
+    private FolderWatch? _watch;
+
+    /// <summary>Becomes false if the operating system cannot report changes.</summary>
+    public bool MayWatch { get; set; } = true;
+
+    /// <summary>How often a folder's time has been checked.</summary>
+    public long Checks { get; private set; }
 
     /// <summary>Reports the changes since the last search. The first reports every file.</summary>
     /// <param name="isThorough">Whether to look at every file, so that none is found late.</param>
     public void Run(bool isThorough)
     {
-        double due = wall.GetElapsedTime(_searchedAt).TotalSeconds * ShippingLimits.FolderChecksMax;
+        TimeSpan passed = wall.GetElapsedTime(_searchedAt);
         _searchedAt = wall.GetTimestamp();
         if (!isThorough)
         {
-            Rotate(_toCheck, Math.Max(due, ShippingLimits.FolderChecksMin), Check);
+            Rotate(_toCheck, CountDue(passed), Check);
+            ListReported();
             Rotate(_toSweep, ShippingLimits.SweptFoldersMax, each => List(each, isThorough: false));
         }
 
         List(_root, isThorough);
+    }
+
+    /// <summary>Ends the watch. A later search starts another one.</summary>
+    public void Dispose()
+    {
+        _watch?.Dispose();
+        _watch = null;
     }
 
     private static void Rotate(Queue<Folder> folders, double count, Action<Folder> visit)
@@ -78,8 +97,48 @@ internal sealed class FileSearch(string directory, TimeProvider wall, Action<str
         }
     }
 
+    /// <summary>Starts or ends the watch, and returns how many folders must be checked.</summary>
+    private double CountDue(TimeSpan passed)
+    {
+        if (_watch is { HasFailed: true })
+        {
+            MayWatch = false;
+            Dispose();
+        }
+
+        if (_watch is not null)
+        {
+            return Math.Ceiling(_toCheck.Count * (passed / ShippingLimits.WatchedCheckPeriod));
+        }
+
+        if (MayWatch && _toCheck.Count > ShippingLimits.FolderChecksMin)
+        {
+            // It does not report the changes before its start.
+            _watch = new FolderWatch(Path.GetFullPath(Chargers.TrimEnd('/'), _root.FullPath));
+            return _toCheck.Count;
+        }
+
+        return Math.Max(
+            passed.TotalSeconds * ShippingLimits.FolderChecksMax, ShippingLimits.FolderChecksMin);
+    }
+
+    private void ListReported()
+    {
+        if (_watch is null)
+        {
+            return;
+        }
+
+        _unsettled.UnionWith(_watch.Take().Select(_ofChargers.GetValueOrDefault).OfType<Folder>());
+        foreach (Folder each in _unsettled.ToArray().Where(each => !each.IsGone))
+        {
+            List(each, isThorough: false);
+        }
+    }
+
     private void Check(Folder folder)
     {
+        Checks++;
         if (folder.ChangedAt != Follow(new DirectoryInfo(folder.FullPath)).LastWriteTimeUtc)
         {
             List(folder, isThorough: false);
@@ -115,6 +174,11 @@ internal sealed class FileSearch(string directory, TimeProvider wall, Action<str
 
         ForgetExcept(folder, present);
         folder.ChangedAt = (now - changedAt).Duration() < s_settling ? null : changedAt;
+        _unsettled.Remove(folder);
+        if (folder.ChangedAt is null && _ofChargers.ContainsKey(folder.FullPath))
+        {
+            _unsettled.Add(folder);
+        }
     }
 
     private void VisitFolder(Folder parent, string prefix, FileSystemInfo entry, bool isThorough)
@@ -137,6 +201,7 @@ internal sealed class FileSearch(string directory, TimeProvider wall, Action<str
             folder = parent.Folders[prefix] = new(prefix, entry.FullName);
             if (isOfChargers)
             {
+                _ofChargers[folder.FullPath] = folder;
                 _toCheck.Enqueue(folder);
                 _toSweep.Enqueue(folder);
             }
@@ -176,6 +241,8 @@ internal sealed class FileSearch(string directory, TimeProvider wall, Action<str
         foreach (Folder inner in folder.Folders.Values.Where(x => !present.Contains(x.Prefix)))
         {
             folder.Folders.Remove(inner.Prefix);
+            _ofChargers.Remove(inner.FullPath);
+            _unsettled.Remove(inner);
             inner.IsGone = true;
             ForgetExcept(inner, []);
         }

@@ -99,6 +99,7 @@ internal sealed class Shipment(
     /// <summary>Closes the databases. A later <see cref="Run"/> starts a new generation.</summary>
     public void Dispose()
     {
+        _files.Dispose();
         _logs.ForEach(each => each.Dispose());
         _logs.Clear();
     }

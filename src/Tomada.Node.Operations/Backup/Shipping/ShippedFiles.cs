@@ -9,7 +9,7 @@ namespace Tomada.Node.Backup.Shipping;
 /// <param name="wall">Paces the search.</param>
 /// <param name="includes">Selects among those files by their paths. Default: all of them.</param>
 internal sealed class ShippedFiles(
-    string dataDirectory, TimeProvider wall, Func<string, bool>? includes = null)
+    string dataDirectory, TimeProvider wall, Func<string, bool>? includes = null) : IDisposable
 {
     private const int HashBytes = 16;
 
@@ -37,8 +37,8 @@ internal sealed class ShippedFiles(
     public static IEnumerable<(string Path, FileInfo File)> List(string directory)
     {
         List<string> paths = [];
-        new FileSearch(directory, TimeProvider.System, (path, _) => paths.Add(path))
-            .Run(isThorough: true);
+        using FileSearch search = new(directory, TimeProvider.System, (path, _) => paths.Add(path));
+        search.Run(isThorough: true);
         return paths.Select(path => (path, new FileInfo(Path.Combine(directory, path))));
     }
 
@@ -89,9 +89,13 @@ internal sealed class ShippedFiles(
     /// <param name="shipped">The hashes of the reader's files. Default: it has none.</param>
     public void Restart(Dictionary<string, string>? shipped = null)
     {
+        Dispose();
         (_search, _shipped) = (null, new(shipped ?? []));
         _pending = _shipped.ToDictionary(each => each.Key, _ => false);
     }
+
+    /// <inheritdoc cref="FileSearch.Dispose"/>
+    public void Dispose() => _search?.Dispose();
 
     /// <summary>Returns whether a shipped file is missing, or was replaced by an older one. The
     /// reader's copy may then be the only good one.</summary>

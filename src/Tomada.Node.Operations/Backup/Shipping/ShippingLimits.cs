@@ -31,7 +31,7 @@ public static class ShippingLimits
 
     /// <summary>
     /// Folders of charging stations that are checked for changes each second, also for a standby.
-    /// With more folders, a changed file is found later.
+    /// With more folders, a change that the operating system does not report is found later.
     /// </summary>
     public const int FolderChecksMax = 5_000;
 
@@ -93,4 +93,8 @@ public static class ShippingLimits
 
     /// <summary>How long the node keeps a generation that it could not continue.</summary>
     public static readonly TimeSpan GenerationAge = TimeSpan.FromHours(24);
+
+    /// <summary>Time in which each folder is checked, although the operating system reports its
+    /// changes.</summary>
+    public static TimeSpan WatchedCheckPeriod { get; } = TimeSpan.FromMinutes(1);
 }

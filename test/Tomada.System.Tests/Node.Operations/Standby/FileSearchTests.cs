@@ -23,13 +23,53 @@ public sealed class FileSearchTests : IDisposable
             each.LastWriteTimeUtc = DateTime.UnixEpoch;
         }
 
-        _search = new(_data.Path, _wall, (path, exists) => _found[path] = exists);
+        _search = new(_data.Path, _wall, (path, exists) => _found[path] = exists)
+        {
+            MayWatch = false,
+        };
         Search();
         Assert.Equal(Stations, _found.Count);
         _found.Clear();
     }
 
-    public void Dispose() => _data.Dispose();
+    public void Dispose()
+    {
+        _search.Dispose();
+        _data.Dispose();
+    }
+
+    [Fact]
+    public async Task With_a_watch_few_folders_are_checked_and_no_change_waits_for_its_turn()
+    {
+        _search.MayWatch = true;
+        AtomicFile.Write(_keys[1], "before the watch"u8);
+        _search.Run(isThorough: false);
+        Assert.True(_found["ocpp/chargers/cp-1/key"]);
+
+        long checks = _search.Checks;
+        Search();
+        Assert.InRange(_search.Checks - checks, 1, Stations / 30);
+
+        // No time passes, and the sweep of one search reaches only a few folders.
+        int most = 0;
+        await Eventually.UntilAsync(() =>
+        {
+            _found.Clear();
+            _search.Run(isThorough: false);
+            most = Math.Max(most, _found.Count);
+            Array.ForEach(_keys[1..], key => AtomicFile.Write(key, "new"u8));
+            return most > Stations / 2;
+        });
+
+        File.Delete(_keys[0]);
+        Add("cp-2/inner");
+        await Eventually.UntilAsync(() =>
+        {
+            _search.Run(isThorough: false);
+            return _found.ContainsKey("ocpp/chargers/cp-2/inner/key")
+                && !_found.GetValueOrDefault("ocpp/chargers/cp-0/key", true);
+        });
+    }
 
     [Fact]
     public void Replaced_and_deleted_files_are_found_within_a_second()
