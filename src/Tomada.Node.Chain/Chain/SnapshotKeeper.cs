@@ -99,7 +99,8 @@ internal sealed partial class SnapshotKeeper(
     /// <param name="stop">Abandons the snapshot after the current part.</param>
     public void Consider(Func<StartPoint?> standing, LedgerState state, CancellationToken stop)
     {
-        bool isDue = state.Size - _size >= IntervalOf(_rows, entriesMin) || IsAwaited(state);
+        bool isDue = state.Size - _size >= IntervalOf(_rows, entriesMin, state.Time.Since(_time))
+            || IsAwaited(state);
         if (isDue && _writing.IsCompleted && state.CanBeStored && standing() is { } now)
         {
             (_size, _rows, _time) = (state.Size, StatePart.RowsOf(state), state.Time);
@@ -120,9 +121,16 @@ internal sealed partial class SnapshotKeeper(
         MemberDuties.FindNewestAdmission(state)?.Since(_time) > NodeLimits.JoinSnapshotAgeMax
         && store.Chain.KeptHeight > 1;
 
-    /// <summary>Returns the log entries between two snapshots of a state.</summary>
-    internal static long IntervalOf(long rows, long entriesMin) =>
-        Math.Max(entriesMin, rows / NodeLimits.SnapshotRecordsPerEntry);
+    /// <summary>Returns the log entries between a snapshot of this age and the next one.</summary>
+    internal static long IntervalOf(long rows, long entriesMin, TimeSpan age)
+    {
+        long entries = Math.Max(entriesMin, rows / NodeLimits.SnapshotRecordsPerEntry);
+
+        // Under a flood of transactions, that interval would have the node write without a pause.
+        return age < NodeLimits.SnapshotPause
+            ? Math.Max(entries, Math.Min(rows, NodeLimits.SnapshotEntriesMax))
+            : entries;
+    }
 
     /// <summary>
     /// Writes a last snapshot if it saves the next start a long replay. Call it after the ledger

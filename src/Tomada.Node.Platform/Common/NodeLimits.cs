@@ -79,6 +79,10 @@ public static class NodeLimits
     /// </summary>
     public const long SnapshotEntriesMin = 10_000;
 
+    /// <summary>Log entries for which a snapshot waits at most during the pause after the last
+    /// one, unless the state is so large that it waits longer anyway.</summary>
+    public const long SnapshotEntriesMax = 100_000;
+
     /// <summary>State records that cost as much to write as one log entry costs to replay.
     /// </summary>
     public const int SnapshotRecordsPerEntry = 16;
@@ -207,4 +211,8 @@ public static class NodeLimits
     /// The largest request that imports blocks from a mirror. It holds the largest block in base64.
     /// </summary>
     public const int ImportedBlocksBytesMax = 16 * 1024 * 1024;
+
+    /// <summary>Ledger time after a snapshot in which the next one waits for one log entry per
+    /// state record.</summary>
+    public static TimeSpan SnapshotPause { get; } = TimeSpan.FromMinutes(1);
 }

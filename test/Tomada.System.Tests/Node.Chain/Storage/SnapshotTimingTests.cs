@@ -11,7 +11,17 @@ public sealed class SnapshotTimingTests
     [InlineData(320_000, 20_000)]
     [InlineData(2_000_000, 125_000)]
     public void The_interval_follows_the_cost_of_a_snapshot(long records, long entries) =>
-        Assert.Equal(entries, SnapshotKeeper.IntervalOf(records, NodeLimits.SnapshotEntriesMin));
+        Assert.Equal(entries, SnapshotKeeper.IntervalOf(
+            records, NodeLimits.SnapshotEntriesMin, NodeLimits.SnapshotPause));
+
+    [Theory]
+    [InlineData(500, 10_000)]
+    [InlineData(60_000, 60_000)]
+    [InlineData(320_000, 100_000)]
+    [InlineData(2_000_000, 125_000)]
+    public void Right_after_a_snapshot_the_next_one_waits_longer(long records, long entries) =>
+        Assert.Equal(entries, SnapshotKeeper.IntervalOf(
+            records, NodeLimits.SnapshotEntriesMin, NodeLimits.SnapshotPause / 2));
 
     [Fact]
     public async Task A_stop_writes_a_snapshot_only_if_it_saves_a_long_replay()
