@@ -31,7 +31,10 @@ public sealed class HistoryIndexTests
         Assert.Equal(new MissingBlocks(1, 4), index.Hole(HistoryPart.Retired, Height));
 
         index.Fill(new MissingBlocks(1, 4), []);
-        Offer(index, 1, Height);
+
+        // The writer waits for the file with the repeated block, so the others become one batch.
+        index.Write(_ => _blocks.Prepend(_blocks[^1]).ToList().ForEach(each => index.Offer(each)));
+        index.WaitUntilWritten();
 
         // Later blocks skip the charges that began in a gap, so the table is filled again.
         Assert.Equal(new MissingBlocks(1, Height), index.Hole(HistoryPart.Charges, Height));
