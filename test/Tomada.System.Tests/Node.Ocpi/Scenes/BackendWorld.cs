@@ -67,7 +67,7 @@ internal sealed class BackendWorld : SceneWorld
     public override async Task ChargeOfflineAsync()
     {
         _backend.Quirks = Quirks.NoPush;
-        await ChargeAsync();
+        await HideStatusAsync(ChargeAsync);
         _backend.Quirks = default;
         await ShowAsync(EvseStatus.Unknown);
     }
@@ -193,15 +193,38 @@ internal sealed class BackendWorld : SceneWorld
     private async Task<JsonObject> ChargeUnreportedAsync()
     {
         _backend.Quirks = Quirks.NoPush | Quirks.CdrWithoutSession;
-        LegSecret secret = new(Id, Leg.Request.Evse, PlugCode.SecretOf(Code));
-        await Calls.Start!(Emsp, new StartCall(secret.Evse, null, null, secret), Stop);
-        SimulatedSession session = await _backend.Cpo.WaitForSessionAsync(_ => true);
-        await session.ChargeAsync(EnergyWh / 1_000m);
-        JsonObject cdr = await session.StopAsync(sendCdr: false);
+        JsonObject cdr = null!;
+        await HideStatusAsync(async () =>
+        {
+            LegSecret secret = new(Id, Leg.Request.Evse, PlugCode.SecretOf(Code));
+            await Calls.Start!(Emsp, new StartCall(secret.Evse, null, null, secret), Stop);
+            SimulatedSession session = await _backend.Cpo.WaitForSessionAsync(_ => true);
+            await session.ChargeAsync(EnergyWh / 1_000m);
+            await PullLocationsAsync();
+            cdr = await session.StopAsync(sendCdr: false);
+        });
         await StayAwayAsync();
         Assert.Equal(new Amounts(Fee: 300), await SettleAsync());
         return cdr;
     }
+
+    /// <summary>A pull can come at any moment, and would show the EVSE as taken by another car.
+    /// </summary>
+    private async Task HideStatusAsync(Func<Task> charge)
+    {
+        JsonObject location = _backend.Cpo.Locations.Find("LOC1")!;
+        _backend.Intercept = request => Task.FromResult(request.Module != "locations"
+            ? null
+            : OcpiSimulator.OcpiReply.Ok(new JsonArray(location.DeepClone())));
+
+        // It waits for a pull that is already under way.
+        await PullLocationsAsync();
+        await charge();
+        _backend.Intercept = null;
+    }
+
+    private async Task PullLocationsAsync() => Assert.Null(await _bridge.Context.Pulls.PullAsync(
+        _bridge.Context.Partners.Find("cpo")!, "locations", isFull: false, Stop));
 
     private OcpiBridge CreateBridge()
     {
