@@ -57,6 +57,9 @@ internal sealed class ScriptedStation(SimulatedNetwork network) : IAsyncDisposab
                 break;
             case "drop":
                 _socket!.Dispose();
+
+                // The gateway can ask for a status that changed in the gap before it is sent.
+                _status = step.Length > 2 ? step[1] : _status;
                 await network.Time.PassAsync(number);
                 await PlayAsync(["connect"]);
                 break;

@@ -296,9 +296,11 @@ internal sealed class Charger
         TimeSpan? timeout = _transactions.FindTimeout();
         Interlocked.Exchange(ref _isResting, isHeard && timeout is null);
         TimeSpan? silent = isHeard ? Wall.GetElapsedTime(Interlocked.Read(ref _heardAt)) : null;
+        TimeSpan? askIn = _parts.Patience.SilenceAsked - silent;
+        TimeSpan repeatIn = OcppLimits.HeartbeatInterval - Wall.GetElapsedTime(_askedAt);
         TimeSpan?[] limits =
         [
-            ToWholeSecond(_parts.Patience.SilenceAsked - silent),
+            ToWholeSecond(askIn < repeatIn ? repeatIn : askIn),
             _parts.Patience.SilenceMax - silent, timeout, OcppLimits.IdleWatchMax,
         ];
         return Due.In(limits.Min()!.Value);

@@ -34,6 +34,37 @@ internal sealed class ParkingWatch(
         }
     }
 
+    /// <summary>Returns when time alone can end parking or call for a status, if it can.</summary>
+    public DateTimeOffset? FindDueAt(OcppTransaction ended)
+    {
+        if (!ended.MayBeParked)
+        {
+            return null;
+        }
+
+        if (ended.ParkedUntil is not { } known)
+        {
+            return ended.HeardAt + parts.Patience.ParkingStatusMax;
+        }
+
+        if (FindFreed(ended) is { } first)
+        {
+            return first.HeardAt + parts.Patience.ParkingStatusMax;
+        }
+
+        DateTimeOffset overAt = known + OcppLimits.ParkingSilenceMax;
+        if (!parts.IsConnected || connectors.FreshStatusOf(ended) is not { } status)
+        {
+            return overAt;
+        }
+
+        DateTimeOffset askAt = flow.Orders.StatusDueAt(ended.Connector, SeenAt(ended, status));
+        return askAt < overAt ? askAt : overAt;
+    }
+
+    private static DateTimeOffset SeenAt(OcppTransaction ended, ConnectorStatusAt status) =>
+        status.HeardAt > ended.HeardAt ? status.HeardAt : ended.HeardAt;
+
     /// <summary>In OCPP 2.0.1, Preparing stands for Occupied.</summary>
     private static bool ShowsParking(OcppTransaction ended, ConnectorStatusAt status) =>
         ended.Name is null
@@ -63,8 +94,7 @@ internal sealed class ParkingWatch(
 
     private void Continue(OcppTransaction ended, DateTimeOffset known, ConnectorStatusAt? status)
     {
-        if (_freed.GetValueOrDefault(ended.Connector) is (var number, { } first)
-            && number == ended.Number)
+        if (FindFreed(ended) is { } first)
         {
             AwaitRepeat(ended, first, status);
         }
@@ -81,6 +111,11 @@ internal sealed class ParkingWatch(
             Park(ended, status);
         }
     }
+
+    private ConnectorStatusAt? FindFreed(OcppTransaction ended) =>
+        _freed.GetValueOrDefault(ended.Connector) is var (number, first) && number == ended.Number
+            ? first
+            : null;
 
     /// <summary>Returns whether parking ends at the last status that showed the car.</summary>
     private bool IsOver(OcppTransaction ended, DateTimeOffset known, ConnectorStatusAt? status)
@@ -119,7 +154,7 @@ internal sealed class ParkingWatch(
     /// nothing.</summary>
     private void Park(OcppTransaction ended, ConnectorStatusAt status)
     {
-        DateTimeOffset seen = status.HeardAt > ended.HeardAt ? status.HeardAt : ended.HeardAt;
+        DateTimeOffset seen = SeenAt(ended, status);
         flow.Park(ended, seen);
         flow.Orders.AskForStatusIfDue(ended.Connector, seen);
     }

@@ -82,15 +82,17 @@ internal sealed class TransactionHandler
         _watch.LookForLost();
     });
 
-    /// <summary>Returns the time until the next timeout, or null if none is running.</summary>
+    /// <summary>Returns the time until the next check, or null without a transaction.</summary>
     public TimeSpan? FindTimeout()
     {
         lock (_flow.Gate)
         {
-            return Events.HasPending
-                ? TimeSpan.Zero
-                : _store.Active.Min(each => (TimeSpan?)(_watch.FindDueAt(each) - Now));
+            return Events.HasPending ? TimeSpan.Zero : _store.Active.Min(TimeoutOf);
         }
+
+        TimeSpan? TimeoutOf(OcppTransaction each) =>
+            new[] { _watch.FindDueAt(each), _parking.FindDueAt(each) }.Min() - Now
+            ?? OcppLimits.IdleWatchMax;
     }
 
     /// <summary>Applies the timeouts. Call it after each message, and when one is due.</summary>

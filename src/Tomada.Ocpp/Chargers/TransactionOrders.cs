@@ -54,12 +54,17 @@ internal sealed class TransactionOrders(ChargerParts parts)
     {
         if (_stopping.TryGetValue(transaction.Number, out Stopping? stopping)
             && (stopping.SentAt < parts.Contact.ConnectedAt
-                || Now - stopping.SentAt > parts.Patience.LastWordMax / StopsPerTimeout))
+                || Now > StopDueAt(transaction.Number)))
         {
             _stopping[transaction.Number] = stopping with { SentAt = Now };
             SendAwaitedStop(transaction);
         }
     }
+
+    /// <summary>Returns when a stop request is repeated, or null if there is none.</summary>
+    public DateTimeOffset? StopDueAt(int number) =>
+        _stopping.GetValueOrDefault(number)?.SentAt
+        + (parts.Patience.LastWordMax / StopsPerTimeout);
 
     /// <summary>Requests a reading if the last one is too old.</summary>
     /// <param name="transaction">An open transaction.</param>

@@ -46,27 +46,32 @@ internal sealed class TransactionWatch(
     }
 
     /// <summary>
-    /// Returns when time alone makes the next check of a transaction necessary. Silence counts only
-    /// up to the station's newest message, which causes a check anyway.
+    /// Returns when time alone makes the next check of a transaction necessary, if it does. Silence
+    /// counts only up to the station's newest message, which causes a check anyway.
     /// </summary>
-    public DateTimeOffset FindDueAt(OcppTransaction transaction)
+    public DateTimeOffset? FindDueAt(OcppTransaction transaction)
     {
-        if (transaction is not { IsOpen: true, IsLate: false, IsHalted: false }
-            || transaction.AwaitsSignedEnd || flow.Orders.IsStopping(transaction.Number))
+        if (transaction.AwaitsSignedEnd)
         {
-            return Now;
+            return transaction.HeardAt + OcppLimits.SignedEndMax;
+        }
+
+        if (!parts.IsConnected || !transaction.IsOpen || transaction.IsLate || transaction.IsHalted)
+        {
+            return null;
         }
 
         DateTimeOffset statusAt = StatusOf(transaction)?.HeardAt ?? transaction.StartedAt;
         DateTimeOffset?[] deadlines =
         [
+            flow.Orders.StopDueAt(transaction.Number),
             flow.Orders.ReadingDueAt(transaction),
             PlanDueAt(transaction),
             NeedsStatus(transaction)
                 ? flow.Orders.StatusDueAt(transaction.Connector, statusAt)
                 : null,
         ];
-        return deadlines.Min()!.Value;
+        return deadlines.Min();
     }
 
     /// <summary>

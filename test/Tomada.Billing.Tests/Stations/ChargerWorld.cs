@@ -13,12 +13,14 @@ internal sealed class ChargerWorld : IAsyncDisposable
 {
     private const int TickSeconds = 10;
 
+    private readonly CheckCounter _clock;
     private readonly OcppLine _line;
     private MemorySocket? _socket;
 
     public ChargerWorld(string version)
     {
-        _line = new(Network, version, onlyEvse: 1);
+        _clock = new(Network.Time.Clock);
+        _line = new(Network, version, onlyEvse: 1) { Wall = _clock };
         Messages = new(version == "ocpp1.6", Network.Time);
         Transaction = new(new Car(1, 1, StartBy.Card, Network.Time.Now), 1, 70_000);
     }
@@ -31,6 +33,9 @@ internal sealed class ChargerWorld : IAsyncDisposable
     public PostTransaction Transaction { get; }
 
     public string Folder => _line.Folder;
+
+    /// <summary>How often the gateway has checked the station.</summary>
+    public int Checks => _clock.Checks;
 
     /// <summary>The gateway's calls.</summary>
     public List<(string Action, JsonNode Payload)> Received { get; } = [];
@@ -48,6 +53,8 @@ internal sealed class ChargerWorld : IAsyncDisposable
         await CallAsync(Messages.Status(1, "Available"));
         await PassAsync(TimeSpan.FromSeconds(TickSeconds));
     }
+
+    public void Disconnect() => _socket!.Abort();
 
     public async Task RestartGatewayAsync()
     {
@@ -111,5 +118,24 @@ internal sealed class ChargerWorld : IAsyncDisposable
     {
         await Network.Time.RunAsync(_line.DisposeAsync().AsTask());
         _socket?.Dispose();
+    }
+
+    /// <summary>Each check of a station starts one pause of a known length.</summary>
+    private sealed class CheckCounter(TimeProvider clock) : TimeProvider
+    {
+        public int Checks { get; private set; }
+
+        public override long TimestampFrequency => clock.TimestampFrequency;
+
+        public override long GetTimestamp() => clock.GetTimestamp();
+
+        public override DateTimeOffset GetUtcNow() => clock.GetUtcNow();
+
+        public override ITimer CreateTimer(
+            TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            Checks += dueTime == Ocpp.OcppLimits.WatchInterval ? 1 : 0;
+            return clock.CreateTimer(callback, state, dueTime, period);
+        }
     }
 }

@@ -23,6 +23,8 @@ internal sealed class OcppLine(SimulatedNetwork network, string subprotocol, int
 
     public string Folder { get; } = Path.Combine(network.Folder, $"cp{onlyEvse}");
 
+    public TimeProvider Wall { get; init; } = network.Time.Clock;
+
     public Charger Charger { get; private set; } = null!;
 
     public void Start()
@@ -42,7 +44,7 @@ internal sealed class OcppLine(SimulatedNetwork network, string subprotocol, int
         {
             CreateClient = () => new MemoryBroker(network, _address),
         };
-        GatewayOptions options = new() { ConfigFile = "", Wall = network.Time.Clock };
+        GatewayOptions options = new() { ConfigFile = "", Wall = Wall };
         _stop = new CancellationTokenSource();
         Directory.CreateDirectory(Folder);
         _store = new GatewayStore(Database.Open(Folder, GatewayTables.Spec), TimeSpan.Zero);
