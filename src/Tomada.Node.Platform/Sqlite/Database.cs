@@ -16,7 +16,6 @@ public sealed class Database : IDisposable
     private readonly Lock _writing = new();
     private readonly ConcurrentBag<SqliteConnection> _readers = [];
     private readonly List<Action> _afterSync = [];
-    private readonly ConcurrentQueue<Action<SqliteConnection>> _deferred = [];
     private readonly DatabaseSpec _spec;
     private readonly string _path;
     private readonly SqliteConnection _writer;
@@ -51,6 +50,9 @@ public sealed class Database : IDisposable
 
     /// <summary>Fails when the node must stop (<see cref="FailurePolicy.Stop"/>).</summary>
     public Task Failed => _failed.Task;
+
+    /// <summary>The changes that share the sync of the next write.</summary>
+    public DeferredWrites Deferred { get; } = new();
 
     /// <summary>How slow work is started. A simulation keeps it on the thread pool.</summary>
     internal static TaskCreationOptions LongWork { get; set; } = TaskCreationOptions.LongRunning;
@@ -113,13 +115,6 @@ public sealed class Database : IDisposable
     public Task<T> WriteAsync<T>(Func<SqliteConnection, T> work) => _queue.WriteAsync(work);
 
     public Task WriteAsync(Action<SqliteConnection> work) => _queue.WriteAsync(work);
-
-    /// <summary>
-    /// Lets statements run at the start of the next write, whose sync they share. Reads do not see
-    /// them until then. They are dropped if that write fails or never comes, so use it only for a
-    /// change that can be derived again.
-    /// </summary>
-    public void Defer(Action<SqliteConnection> work) => _deferred.Enqueue(work);
 
     /// <summary>
     /// Call it inside a write. The action runs once that write is on disk, in the order of the
@@ -294,6 +289,7 @@ public sealed class Database : IDisposable
     private T Write<T>(
         SqliteConnection connection, Func<SqliteConnection, T> work, Action? written, bool sync)
     {
+        long? deferred = null;
         using Lock.Scope held = Hold();
         RequireWritable();
         Invariant.Require(!_isInWrite, "writes to a database are not nested");
@@ -303,6 +299,11 @@ public sealed class Database : IDisposable
             _isInWrite = true;
             T result = connection.Transact(RunAll, Syncs, sync ? _revision : null);
             _isInWrite = false;
+            if (deferred is { } newest)
+            {
+                Deferred.NoteSynced(newest);
+            }
+
             written?.Invoke();
             Array.ForEach(TakeAfterSync(), action => action());
             return result;
@@ -319,11 +320,7 @@ public sealed class Database : IDisposable
 
         T RunAll(SqliteConnection db)
         {
-            while (_deferred.TryDequeue(out Action<SqliteConnection>? earlier))
-            {
-                earlier(db);
-            }
-
+            deferred = sync ? Deferred.Run(db) : null;
             return work(db);
         }
     }

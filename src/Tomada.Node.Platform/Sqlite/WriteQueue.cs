@@ -35,7 +35,9 @@ internal sealed class WriteQueue
         database.Queues.Enqueue(this);
     }
 
-    public bool IsIdle => _writes.Reader.Count == 0 && !_isWriting;
+    public int Waiting => _writes.Reader.Count;
+
+    public bool IsIdle => Waiting == 0 && !_isWriting;
 
     /// <summary>Completes once it is closed, and the last write is done.</summary>
     public Task Closed => _writing;
@@ -73,6 +75,26 @@ internal sealed class WriteQueue
         await write.Done.Task.WaitAsync(ct).ConfigureAwait(false);
     }
 
+    /// <summary>Returns once a write is on disk. It is for a caller that cannot await. The
+    /// threads that call it during a sync share the next one.</summary>
+    /// <inheritdoc cref="WriteAsync{T}" path="/exception"/>
+    public void Write(Action<SqliteConnection> work)
+    {
+        PendingWrite write = new(work, IsSynced: true, CanReject: true);
+        if (!_writes.Writer.TryWrite(write))
+        {
+            WriteBatch([write]);
+        }
+
+        // It must not wait for the queue's own turn, which needs a thread of the pool.
+        while (!write.Done.Task.IsCompleted)
+        {
+            WriteNextBatch(unlessDone: write);
+        }
+
+        write.Done.Task.GetAwaiter().GetResult();
+    }
+
     /// <summary>Queues a write. Returns null if the queue is full or closed.</summary>
     public Task? TryWrite(Action<SqliteConnection> work, bool isSynced, bool canReject)
     {
@@ -97,21 +119,36 @@ internal sealed class WriteQueue
                 await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             }
 
-            _isWriting = true;
-            List<PendingWrite> batch = [];
-            while (batch.Count < _batchMax && _writes.Reader.TryRead(out PendingWrite? write))
-            {
-                batch.Add(write);
-            }
-
-            WriteBatch(batch);
-            _isWriting = false;
+            WriteNextBatch();
             if (runsInline && _writes.Reader.Count > 0)
             {
                 // A caller writes only the batch that holds its own write.
                 await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             }
         }
+    }
+
+    private void WriteNextBatch(PendingWrite? unlessDone = null)
+    {
+        using Lock.Scope held = _database.Hold();
+        if (unlessDone is { Done.Task.IsCompleted: true })
+        {
+            return;
+        }
+
+        _isWriting = true;
+        List<PendingWrite> batch = [];
+        while (batch.Count < _batchMax && _writes.Reader.TryRead(out PendingWrite? write))
+        {
+            batch.Add(write);
+        }
+
+        if (batch.Count > 0)
+        {
+            WriteBatch(batch);
+        }
+
+        _isWriting = false;
     }
 
     private void WriteBatch(List<PendingWrite> batch)

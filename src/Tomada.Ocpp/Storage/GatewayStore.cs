@@ -5,112 +5,52 @@ using Tomada.Node.Sqlite;
 namespace Tomada.Ocpp;
 
 /// <summary>
-/// The database of all charging stations. A change can wait for the next write, so that many
-/// stations share one sync. Each write includes all waiting changes, so a crash leaves a state that
-/// the gateway really had. A failure throws <see cref="IOException"/>, and the changes keep
-/// waiting. Thread-safe.
+/// The database of all charging stations. It decides when their <see cref="DeferredWrites"/> are
+/// synced, so that many stations share one sync. A failure throws <see cref="IOException"/>.
+/// Thread-safe.
 /// </summary>
-/// <param name="database">It is closed with this object, and waiting changes are then lost.</param>
-/// <param name="syncPause">The least time between two syncs that stations wait for.</param>
-internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDisposable
+internal sealed class GatewayStore : IDisposable
 {
     private readonly Lock _gate = new();
-    private readonly Lock _writing = new();
-
-    // Only the newest change of each record waits, so the number of records is the limit.
-    private readonly Dictionary<(string Station, string Name), Change> _waiting = [];
-
-    // The writes whose threads wait for their turn.
-    private readonly List<Change> _urgent = [];
-    private long _newest;
-    private long _urgentCount;
-    private long _synced;
+    private readonly Database _database;
+    private readonly TimeSpan _syncPause;
     private long _syncedAt;
     private long _checkpointAt;
     private bool _hasLog = true;
     private string? _lastWaiter;
     private Task? _nextSync;
 
+    /// <param name="database">It is closed with this object, and deferred changes are then lost.
+    /// </param>
+    /// <param name="syncPause">The least time between two syncs that stations wait for.</param>
+    public GatewayStore(Database database, TimeSpan syncPause)
+    {
+        (_database, _syncPause) = (database, syncPause);
+        Queue = new WriteQueue(database, everyBatch: _ => database.AfterSync(NoteSync));
+    }
+
+    public WriteQueue Queue { get; }
+
     /// <summary>How many writes have reached the disk.</summary>
     public long Syncs { get; private set; }
 
-    /// <summary>How many writes have been requested.</summary>
-    public long Writes => Volatile.Read(ref _urgentCount);
+    /// <summary>The number of the newest deferred change.</summary>
+    public long Newest => _database.Deferred.Newest;
 
-    /// <summary>The number of the newest change.</summary>
-    public long Newest => Volatile.Read(ref _newest);
+    /// <inheritdoc cref="DeferredWrites.Add"/>
+    public long Defer(string station, string name, Action<SqliteConnection> work) =>
+        _database.Deferred.Add((station, name), work);
 
-    /// <summary>Lets a change wait in place of the record's earlier one. Returns its number.
-    /// </summary>
-    public long Defer(string station, string name, Action<SqliteConnection> work)
+    /// <inheritdoc cref="DeferredWrites.Find"/>
+    public long FindWaiting(string station, string name) =>
+        _database.Deferred.Find((station, name));
+
+    /// <summary>Writes the deferred changes, and then one that is dropped if this fails.</summary>
+    public void Write(Action<SqliteConnection> work) => Use(() =>
     {
-        lock (_gate)
-        {
-            _waiting[(station, name)] = new Change(++_newest, work);
-            return _newest;
-        }
-    }
-
-    /// <summary>Returns the number of a record's waiting change, or 0.</summary>
-    public long FindWaiting(string station, string name)
-    {
-        lock (_gate)
-        {
-            return _waiting.GetValueOrDefault((station, name))?.Number ?? 0;
-        }
-    }
-
-    /// <summary>Writes the waiting changes, and then one that is dropped if this fails. Threads
-    /// that call it during a sync share the next one.</summary>
-    public void Write(Action<SqliteConnection> work)
-    {
-        Change own;
-        lock (_gate)
-        {
-            _urgent.Add(own = new Change(++_urgentCount, work));
-        }
-
-        lock (_writing)
-        {
-            Change[] others;
-            lock (_gate)
-            {
-                if (!_urgent.Remove(own))
-                {
-                    return;
-                }
-
-                others = [.. _urgent];
-            }
-
-            try
-            {
-                WriteBatch([own, .. others]);
-            }
-            catch (Exception failure) when (others.Length > 0 && failure is not IOException)
-            {
-                // One station's fault must not fail the write of another.
-                WriteBatch([own]);
-            }
-        }
-    }
-
-    /// <summary>Returns when a change is on disk.</summary>
-    public void Sync(long change)
-    {
-        if (IsSynced(change))
-        {
-            return;
-        }
-
-        lock (_writing)
-        {
-            if (!IsSynced(change))
-            {
-                Write(_ => { });
-            }
-        }
-    }
+        Queue.Write(work);
+        return true;
+    });
 
     /// <summary>Completes when a change is on disk, together with those of other stations.
     /// </summary>
@@ -118,7 +58,7 @@ internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDis
     {
         lock (_gate)
         {
-            if (IsSynced(change))
+            if (_database.Deferred.IsSynced(change))
             {
                 return Task.CompletedTask;
             }
@@ -126,7 +66,7 @@ internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDis
             // A station that sends its queue while the others are quiet has nobody to wait for.
             TimeSpan pause = station == _lastWaiter
                 ? TimeSpan.Zero
-                : syncPause - Stopwatch.GetElapsedTime(_syncedAt);
+                : _syncPause - Stopwatch.GetElapsedTime(_syncedAt);
             _lastWaiter = station;
             return _nextSync ??= SyncAfterAsync(pause);
         }
@@ -136,25 +76,27 @@ internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDis
     public T Read<T>(long change, Func<SqliteConnection, T> query)
     {
         Sync(change);
-        return Use(() => database.Read(query));
+        return Use(() => _database.Read(query));
     }
 
     /// <summary>Writes the changes that nobody waits for, and erases old card IDs from the
     /// write-ahead log. Call it about once a second.</summary>
     public void Maintain()
     {
-        lock (_writing)
+        Sync(Newest);
+        using Lock.Scope held = _database.Hold();
+        if (_hasLog && Stopwatch.GetElapsedTime(_checkpointAt) > OcppLimits.LogErasedAfter)
         {
-            Sync(Newest);
-            if (_hasLog && Stopwatch.GetElapsedTime(_checkpointAt) > OcppLimits.LogErasedAfter)
-            {
-                _checkpointAt = Stopwatch.GetTimestamp();
-                _hasLog = !database.Checkpoint();
-            }
+            _checkpointAt = Stopwatch.GetTimestamp();
+            _hasLog = !_database.Checkpoint();
         }
     }
 
-    public void Dispose() => database.Dispose();
+    public void Dispose()
+    {
+        _ = Queue.CloseAsync();
+        _database.Dispose();
+    }
 
     private static T Use<T>(Func<T> work)
     {
@@ -168,35 +110,27 @@ internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDis
         }
     }
 
-    private void WriteBatch(Change[] urgent)
+    private void Sync(long change)
     {
-        KeyValuePair<(string, string), Change>[] batch;
-        long newest;
-        lock (_gate)
+        if (_database.Deferred.IsSynced(change))
         {
-            (batch, newest) = ([.. _waiting], _newest);
+            return;
         }
 
-        Use(() => database.Write(db =>
+        // The write that is under way may include the change.
+        using Lock.Scope held = _database.Hold();
+        if (!_database.Deferred.IsSynced(change))
         {
-            Array.ForEach(batch, each => each.Value.Work(db));
-            Array.ForEach(urgent, each => each.Work(db));
-            return true;
-        }));
-        lock (_gate)
-        {
-            foreach (var written in batch.Where(each => _waiting[each.Key].Number <= newest))
-            {
-                _waiting.Remove(written.Key);
-            }
-
-            Array.ForEach(urgent, each => _urgent.Remove(each));
-            (_synced, _syncedAt, _hasLog) = (newest, Stopwatch.GetTimestamp(), true);
-            Syncs++;
+            Write(_ => { });
         }
     }
 
-    private bool IsSynced(long change) => change <= Volatile.Read(ref _synced);
+    private void NoteSync()
+    {
+        Syncs++;
+        _hasLog = true;
+        Volatile.Write(ref _syncedAt, Stopwatch.GetTimestamp());
+    }
 
     private async Task SyncAfterAsync(TimeSpan pause)
     {
@@ -210,6 +144,4 @@ internal sealed class GatewayStore(Database database, TimeSpan syncPause) : IDis
 
         Sync(Newest);
     }
-
-    private sealed record Change(long Number, Action<SqliteConnection> Work);
 }

@@ -88,12 +88,12 @@ public sealed class StorageTests : IDisposable
         await Eventually.UntilAsync(() => entered.IsSet);
         Task[] writes = [.. Enumerable.Range(0, count).Select(at => RunAsync(db => Records.Put(
             db, $"meter-{at}", oneFails && at == 0 ? throw new FormatException() : "5")))];
-        await Eventually.UntilAsync(() => _store.Writes > count);
+        await Eventually.UntilAsync(() => _store.Queue.Waiting == count);
 
         released.Set();
         await Eventually.UntilAsync(() => writes.Append(first).All(each => each.IsCompleted));
 
-        Assert.InRange(_store.Syncs, 2, oneFails ? count : 2);
+        Assert.Equal(2, _store.Syncs);
         Crash();
         Assert.All(writes, (write, at) => Assert.Equal(
             oneFails && at == 0 ? (true, null) : (false, "5"),

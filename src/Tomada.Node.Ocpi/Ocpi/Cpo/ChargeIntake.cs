@@ -215,7 +215,8 @@ internal sealed class ChargeIntake(
 
             if (why is null && MayMarkLater(stored, given))
             {
-                context.Database.Defer(db => ReceivedObjects.MarkApplied(db, stored));
+                context.Database.Deferred.Add(
+                    stored.Number, db => ReceivedObjects.MarkApplied(db, stored));
                 return null;
             }
 

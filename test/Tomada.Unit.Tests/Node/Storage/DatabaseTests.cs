@@ -254,18 +254,22 @@ public sealed class DatabaseTests : IDisposable
     }
 
     [Fact]
-    public async Task A_deferred_write_runs_before_the_next_one_and_fails_with_it()
+    public async Task A_records_newest_deferred_change_waits_for_a_synced_write_that_succeeds()
     {
         using Database database = Open("ocpi.db", Probe);
-        database.Defer(db => Insert(db, 1));
+        database.Deferred.Add("a", db => Insert(db, 0));
+        database.Deferred.Add("a", db => Insert(db, 1));
         Assert.Empty(Rows(database));
         Assert.Equal(1, await database.WriteAsync(db => db.Number("SELECT count(*) FROM probe")));
 
-        database.Defer(db => Insert(db, 2));
+        long change = database.Deferred.Add("a", db => Insert(db, 2));
         Assert.Throws<FormatException>(() => database.Write<int>(_ => throw new FormatException()));
+        database.Write(_ => true, sync: false);
+        Assert.False(database.Deferred.IsSynced(change));
         database.Write(db => Insert(db, 3));
 
-        Assert.Equal([1, 3], Rows(database));
+        Assert.True(database.Deferred.IsSynced(change));
+        Assert.Equal([1, 2, 3], Rows(database));
     }
 
     [Fact]
