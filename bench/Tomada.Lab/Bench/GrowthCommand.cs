@@ -27,12 +27,14 @@ internal static class GrowthCommand
                 + "of a national network, which does not run by default.",
         };
         only.AcceptOnlyFromAmong("year", "sizes", "national");
+        Option<FileInfo> program = BenchCommand.Program();
+        program.Description += " It applies only to --only national.";
         Option<FileInfo?> json = BenchCommand.Json();
         json.Description += " It contains the year, or the sizes with --only sizes.";
         Command command = new(
             "growth", "Measure how the state grows with history, EVSEs and sessions.")
         {
-            trips, days, node, evses, sessions, only, json,
+            trips, days, node, evses, sessions, only, program, json,
         };
         command.SetAction((parsed, stop) => Task.Run(
             async () =>
@@ -42,7 +44,8 @@ internal static class GrowthCommand
                 {
                     await NationalBench.RunAsync(
                         Math.Max(1_000, parsed.GetValue(evses)),
-                        Math.Max(1_000, parsed.GetValue(sessions)), stop);
+                        Math.Max(1_000, parsed.GetValue(sessions)),
+                        parsed.GetValue(program)?.FullName, stop);
                     return ExitCodes.Passed;
                 }
 

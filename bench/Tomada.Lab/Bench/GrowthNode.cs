@@ -58,6 +58,9 @@ internal sealed class GrowthNode : IDisposable
     /// <summary>The database to which the node writes its history, if any.</summary>
     public PostgresConfig? Postgres { get; init; }
 
+    /// <summary>The node's program, or null for this build.</summary>
+    public string? Program { get; init; }
+
     /// <summary>Takes a block as the node would have.</summary>
     /// <param name="block">The newest.</param>
     /// <param name="world">Who made it.</param>
@@ -188,8 +191,8 @@ internal sealed class GrowthNode : IDisposable
 
         // A node that was killed has left its addresses behind.
         File.Delete(Path.Combine(Folder, NodeEndpoints.FileName));
-        ChildProcess node = ChildProcess.Start(
-            Path.Combine(_folder.FullName, "node.log"), "node", "--data", _folder.FullName);
+        ChildProcess node = ChildProcess.StartBuild(
+            Program, [], Path.Combine(Folder, "node.log"), "node", "--data", Folder);
         try
         {
             return new RunningNode(node, await ReachAsync(node, stop));

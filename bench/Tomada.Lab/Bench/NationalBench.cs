@@ -25,9 +25,10 @@ internal static class NationalBench
         "/control/v1/session-history", "/control/v1/statements/1/summary", "/control/v1/invoices/1",
     ];
 
-    public static async Task RunAsync(int evses, int sessions, CancellationToken stop)
+    public static async Task RunAsync(
+        int evses, int sessions, string? program, CancellationToken stop)
     {
-        using GrowthNode node = new();
+        using GrowthNode node = new() { Program = program };
         Dictionary<string, double> results = Build(node, evses, sessions, stop);
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
 

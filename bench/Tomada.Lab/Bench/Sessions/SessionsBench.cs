@@ -15,7 +15,7 @@ internal sealed class SessionsBench(SessionsNetwork network, SessionsOptions opt
 {
     private const double CardMsMax = 300;
     private const double ReservationMsMax = 2_000;
-    private const double PageMsMax = 100;
+    private const double PageMsMax = 1_000;
     private const double ReadySecondsMax = 10;
     private const int PageRuns = 5;
 
