@@ -62,6 +62,7 @@ internal sealed class ScriptedStation(SimulatedNetwork network) : IAsyncDisposab
                 _status = step.Length > 2 ? step[1] : _status;
                 await network.Time.PassAsync(number);
                 await PlayAsync(["connect"]);
+                await (step.Length > 2 ? PlayAsync([_status]) : Task.CompletedTask);
                 break;
             case "boot":
                 await CallAsync("BootNotification", new() { ["chargePointModel"] = "M" });

@@ -60,8 +60,7 @@ internal static class StationScripts
         ["the connection drops after the stop"] =
             ($"{Parked}, wait 20, drop 8, wait 40, Available", 200, 68),
         ["power is withheld after a short gap"] =
-            ($"{Full}, wait 60, read 0, drop SuspendedEVSE 20, SuspendedEVSE, wait 40, {Leaves}",
-                200, 60),
+            ($"{Full}, wait 60, read 0, drop SuspendedEVSE 20, wait 40, {Leaves}", 200, 60),
         ["the meter creeps while the car is full"] = ($"{Full}, {Creeps}, {Leaves}", 203, 180),
         ["the meter creeps until the transaction is lost"] =
             ($"{Full}, {Creeps}, drop 600, boot, Available, wait 190", 203, 180),
