@@ -53,8 +53,6 @@ public sealed class SimulatedSession
 
     public DateTimeOffset StartedAt { get; }
 
-    public string? AuthorizationReference => _grant.Reference;
-
     /// <summary>Whether the session has ended and everything about it was sent.</summary>
     public bool IsStopped { get; private set; }
 

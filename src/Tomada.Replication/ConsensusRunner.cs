@@ -57,7 +57,7 @@ internal sealed class ConsensusRunner
         _values = new LedgerValues(pending, options.Self, signatures.Verify, faults, quarantine);
         ChainTip tip = ChainTip.AtGenesis(genesis);
         _guilt = new EquivocationWatch(options.Self, options.Verify, tip.State, budget);
-        _awakening = new AmnesiaCheck(options.Self, options.Verify, options.AsksAtStart);
+        _awakening = new AmnesiaCheck(options.Self, options.Verify);
         StandAt(tip, null);
     }
 

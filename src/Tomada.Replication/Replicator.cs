@@ -51,9 +51,6 @@ public sealed class Replicator
     /// <summary>The progress of a recovery without a quorum. For any thread.</summary>
     public RecoveryStatus Recovery => _recovery.Status;
 
-    /// <summary>The digests of the breaks that this node follows. For any thread.</summary>
-    public ImmutableArray<Digest> AcceptedBreaks => _follower.Record.Accepted;
-
     /// <summary>The newest state; immutable.</summary>
     public LedgerState State => _consensus.Tip.State;
 

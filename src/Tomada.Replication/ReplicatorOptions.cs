@@ -23,12 +23,6 @@ public sealed record ReplicatorOptions(
     public PublicKey? Identity { get; init; }
 
     /// <summary>
-    /// Whether it asks the others for its newest vote before it votes; true unless this is somebody
-    /// who lies.
-    /// </summary>
-    public bool AsksAtStart { get; init; } = true;
-
-    /// <summary>
     /// Blocks behind the others from which on a running node looks for a snapshot.
     /// </summary>
     public long SnapshotGapMin { get; init; } = ReplicationLimits.RunningSnapshotGapMin;

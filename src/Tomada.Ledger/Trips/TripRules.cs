@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Tomada.Primitives;
 
 namespace Tomada.Ledger;
@@ -140,10 +139,6 @@ public static class TripRules
     }
 
     internal static LegId IdOf(Trip trip, Leg leg) => new(trip.Id, leg.Number);
-
-    /// <summary>"leg 3", for refusals.</summary>
-    internal static string Name(int number) =>
-        string.Create(CultureInfo.InvariantCulture, $"leg {number}");
 
     internal static void Replace(Working state, LegId id, Leg leg)
     {

@@ -226,7 +226,7 @@ public sealed class LedgerClient
         if (FindConflict(body) is { } conflict)
         {
             TransactionResult rejected =
-                new(default, TransactionEnd.Refused, null, [], 0, -1, conflict);
+                new(default, TransactionEnd.Refused, null, 0, -1, conflict);
             return Task.FromResult(rejected with { HasFailed = true });
         }
 
@@ -248,7 +248,7 @@ public sealed class LedgerClient
     {
         if (WhyPaused() is { } why)
         {
-            return new TransactionResult(default, TransactionEnd.Busy, null, [], 0, -1, why);
+            return new TransactionResult(default, TransactionEnd.Busy, null, 0, -1, why);
         }
 
         StrongBox<int> ofKind = ReservationTransactions.Includes(body) ? _reservations : _others;
@@ -258,7 +258,7 @@ public sealed class LedgerClient
             // Check before taking a sequence number, because unused numbers leave gaps in the
             // stream.
             return new TransactionResult(
-                default, TransactionEnd.Busy, null, [], 0, -1,
+                default, TransactionEnd.Busy, null, 0, -1,
                     "too many transactions are waiting; try again later");
         }
 
@@ -286,7 +286,7 @@ public sealed class LedgerClient
         {
             Times.Add(_wall.GetElapsedTime(begun));
             return new TransactionResult(
-                transaction.Id, TransactionEnd.Undecided, null, [], 0, -1, UndecidedText);
+                transaction.Id, TransactionEnd.Undecided, null, 0, -1, UndecidedText);
         }
         finally
         {
@@ -379,7 +379,7 @@ public sealed class LedgerClient
     {
         if (_waiting.TryRemove(ended.Id, out TaskCompletionSource<TransactionResult>? end))
         {
-            end.SetResult(new TransactionResult(ended.Id, ended.End, null, [], 0, -1, ended.Why)
+            end.SetResult(new TransactionResult(ended.Id, ended.End, null, 0, -1, ended.Why)
             {
                 HasFailed = ended.HasFailed,
             });
@@ -404,7 +404,6 @@ public sealed class LedgerClient
                     transaction.Id,
                     TransactionEnd.Decided,
                     entry.Outcome,
-                    entry.Effects,
                     block.Seal.Height,
                     block.Seal.FirstIndex + i,
                     null));

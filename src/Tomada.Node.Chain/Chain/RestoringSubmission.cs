@@ -49,7 +49,7 @@ internal sealed class RestoringSubmission(
             if (Archive.Find(state(), id).Contains(place))
             {
                 return new TransactionResult(
-                    default, TransactionEnd.Busy, null, [], 0, -1,
+                    default, TransactionEnd.Busy, null, 0, -1,
                     $"the record is archived and could not be restored ({why}); try again later");
             }
         }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -9,7 +8,6 @@ namespace Tomada.Node.Chain;
 /// <param name="Id">Its id.</param>
 /// <param name="End">In a block, or not and why not.</param>
 /// <param name="Outcome">When it is in a block: applied, or the rule that refused it.</param>
-/// <param name="Effects">What it changed; empty otherwise.</param>
 /// <param name="Height">Its block; 0 when it is in none.</param>
 /// <param name="Index">Its entry in the log; -1 when it has none.</param>
 /// <param name="Why">When it is in no block: why.</param>
@@ -17,7 +15,6 @@ public sealed record TransactionResult(
     TransactionId Id,
     TransactionEnd End,
     Outcome? Outcome,
-    ImmutableArray<Effect> Effects,
     long Height,
     long Index,
     string? Why)

@@ -177,7 +177,7 @@ internal sealed class RequestHandler(
             case RequestOp.Start or RequestOp.Stop or RequestOp.Sessions or RequestOp.Quote
                 when message.From.Kind == DeviceKind.Car && drivers is not null
                     && !IsUnrecorded(message):
-                drivers.On(message, op, ct);
+                drivers.On(message, ct);
                 break;
             case RequestOp.Authorize or RequestOp.Report when adHoc is not null:
                 adHoc.OnRequest(message, op, ct);

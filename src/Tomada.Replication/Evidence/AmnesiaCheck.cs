@@ -12,7 +12,7 @@ namespace Tomada.Replication;
 /// While too few answer it follows: the members that it knows may have left long ago, and only the
 /// blocks say who is to be asked now.
 /// </summary>
-internal sealed class AmnesiaCheck(CompanyId self, VerifySignature verify, bool asks)
+internal sealed class AmnesiaCheck(CompanyId self, VerifySignature verify)
 {
     private readonly SortedDictionary<CompanyId, PeerMessage.NewestVote> _answers = [];
     private ImmutableArray<DurableRecord> _rows = [];
@@ -53,7 +53,7 @@ internal sealed class AmnesiaCheck(CompanyId self, VerifySignature verify, bool 
     public void Begin(LedgerState state, MemberSet members, IEnumerable<DurableRecord> rows)
     {
         _rows = [.. rows];
-        _isHeard = !asks;
+        _isHeard = false;
         MoveTo(state, members);
     }
 

@@ -47,11 +47,6 @@ public sealed class RoadLines
 
     internal int Count => _lines.Count;
 
-    /// <summary>Returns every road once, whatever its directions and turn restrictions.</summary>
-    public static IEnumerable<RoadLine> Of(RoadGraph graph) => Enum.GetValues<RoadKind>()
-        .Select(graph.Atlas.LinesOf)
-        .SelectMany(lines => lines.Load(Enumerable.Range(0, lines.Count), isCoarse: false));
-
     /// <summary>Returns the lines in an area and a few near it, longest first.</summary>
     /// <param name="area">The area.</param>
     /// <param name="toleranceM">How far a line may be from its road.</param>

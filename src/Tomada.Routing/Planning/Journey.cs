@@ -208,7 +208,7 @@ internal sealed class Journey
             last[leg.Stop] = [.. last[leg.Stop] ?? [], leg with { Stop = StopCount }];
         }
 
-        return new Segment(origin, target, [.. first], direct, last, firstWh, lastWh);
+        return new Segment(origin, target, [.. first], direct, last);
     }
 
     private static double FloorOf(StopOption[]?[] options)
@@ -232,13 +232,9 @@ internal sealed class Journey
 /// <param name="First">The drives from the origin to stops.</param>
 /// <param name="Direct">The drives from the origin straight to the target.</param>
 /// <param name="Last">The drives to the target, by stop.</param>
-/// <param name="FirstBoundWh">Most energy of the drives from the origin.</param>
-/// <param name="LastBoundWh">Most energy of the drives to the target.</param>
 internal sealed record Segment(
     int Origin,
     int Target,
     Leg[] First,
     Leg[] Direct,
-    Leg[]?[] Last,
-    int FirstBoundWh,
-    int LastBoundWh);
+    Leg[]?[] Last);

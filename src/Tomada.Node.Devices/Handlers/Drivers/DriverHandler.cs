@@ -53,7 +53,7 @@ internal sealed class DriverHandler
     private CompanyId Self => _ledger.Self;
 
     /// <summary>Handles a car's valid request/quote, start, stop or sessions.</summary>
-    public void On(Received message, RequestOp op, CancellationToken ct)
+    public void On(Received message, CancellationToken ct)
     {
         MessageId id = message.Envelope.Id;
         if (_open.Contains((message.From.Id, id)))

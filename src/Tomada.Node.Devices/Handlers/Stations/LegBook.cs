@@ -24,8 +24,6 @@ internal sealed class LegBook(TimeProvider wall)
     /// <summary>The EVSEs whose legs have changed. Its reader clears it.</summary>
     public HashSet<EvseId> Changed { get; } = [];
 
-    public int Count => _legs.Count;
-
     public LegWork GetOrAdd(LegId id, EvseId evse, long nowMs)
     {
         if (!_legs.TryGetValue(id, out LegWork? work))

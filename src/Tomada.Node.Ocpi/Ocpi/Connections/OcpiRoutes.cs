@@ -66,7 +66,7 @@ internal sealed record OcpiRequest(OcpiPartner Partner, OcpiParty From)
         int offset = Count("offset") ?? 0;
         return new PageQuery(
             Time("date_from"), Time("date_to"), cursor is null ? offset : 0,
-            Math.Min(limit, OcpiLimits.PageSizeMax), cursor);
+            Math.Min(limit, OcpiLimits.PageSizeMax));
     }
 
     /// <summary>Reads the cursor as a row number; 0 on the first page.</summary>

@@ -60,6 +60,5 @@ internal sealed record OcpiReply(
 /// <param name="To">The latest <c>last_updated</c>, exclusive.</param>
 /// <param name="Offset">The objects to skip; 0 if there is a cursor.</param>
 /// <param name="Limit">From 1 to <see cref="OcpiLimits.PageSizeMax"/>.</param>
-/// <param name="Cursor">The cursor of an earlier page, as the backend returned it.</param>
 internal sealed record PageQuery(
-    DateTimeOffset? From, DateTimeOffset? To, int Offset, int Limit, string? Cursor);
+    DateTimeOffset? From, DateTimeOffset? To, int Offset, int Limit);

@@ -57,9 +57,6 @@ internal sealed class BackendEvses(HandlerLedger ledger, TimeProvider clock)
         .Where(each => each.Key.Connection == (connection ?? each.Key.Connection))
         .Select(each => each.Value).ToList());
 
-    /// <summary>Returns whether a location comes from a backend.</summary>
-    public bool Owns(LocationId location) => Read(() => _atLocation.ContainsKey(location));
-
     /// <summary>Returns whether a tariff comes from a backend.</summary>
     public bool Owns(TariffId tariff) => Read(() => _tariffIds.ContainsKey(tariff));
 
