@@ -45,8 +45,6 @@ public sealed record ChargeCredit(
 
     public Money Net => From with { Amount = Parts.Sum(each => each.Net.Amount) };
 
-    public Money Tax => Total - Net;
-
     public bool IsWellFormed => NettedIn < BookedIn
         && Amounts.Append(To).All(each => each.Currency == From.Currency)
         && Amounts.All(each => Math.Abs(each.Amount) <= Money.AmountMax / (4 * Parts.Length))

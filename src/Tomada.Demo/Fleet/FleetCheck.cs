@@ -22,8 +22,6 @@ internal sealed record StepContent(Timestamp At, long MeterWh);
 /// <param name="Example">The first that is wrong; null when none is.</param>
 public sealed record FleetCheck(int Steps, int Lost, int Doubled, int Altered, string? Example)
 {
-    public bool IsRight => Lost + Doubled + Altered == 0;
-
     /// <param name="signed">Everything in the journals.</param>
     /// <param name="log">What the log applied, in its order; only of these stations.</param>
     public static FleetCheck Of(IEnumerable<SessionBody> signed, IEnumerable<Body> log)

@@ -68,14 +68,6 @@ public sealed class ChainStore
         + "WHERE height >= ?1 ORDER BY height LIMIT ?2",
         ToBlock, fromHeight, Math.Min(max, NodeLimits.ReadRowsMax)));
 
-    /// <summary>The newest blocks, newest first.</summary>
-    /// <param name="max">Most blocks; 1 to <see cref="NodeLimits.ReadRowsMax"/>, more are cut
-    /// off.</param>
-    public IReadOnlyList<StoredBlock> ReadNewestBlocks(int max) =>
-        _file.Read(connection => connection.Select(
-        "SELECT height, first_index, bytes, sha256 FROM blocks ORDER BY height DESC LIMIT ?1",
-        ToBlock, Math.Min(max, NodeLimits.ReadRowsMax)));
-
     /// <summary>One block; null when the chain does not reach it.</summary>
     public StoredBlock? ReadBlock(long height) => _file.Read(connection => connection.Select(
         "SELECT height, first_index, bytes, sha256 FROM blocks WHERE height = ?1", ToBlock, height)

@@ -20,7 +20,7 @@ public sealed class ChargeCreditTests
     {
         ChargeCredit credit = Credit(s_list, null, 11_900, 8_330);
 
-        Assert.Equal((Eur(3_000), Eur(570)), (credit.Net, credit.Tax));
+        Assert.Equal((Eur(3_000), Eur(570)), (credit.Net, credit.Total - credit.Net));
     }
 
     [Fact]

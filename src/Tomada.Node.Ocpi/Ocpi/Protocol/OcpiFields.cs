@@ -87,9 +87,6 @@ internal readonly record struct OcpiFields(JsonObject Json, string Path = "")
             : throw Wrong(name, FormattableString.Invariant($"must be from {min} to {max}"));
     }
 
-    public int Integer(string name, int min = 0, int max = int.MaxValue) =>
-        OptionalInteger(name, min, max) ?? throw Missing(name);
-
     public int? OptionalInteger(string name, int min = 0, int max = int.MaxValue) =>
         OptionalNumber(name, min, max) switch
         {

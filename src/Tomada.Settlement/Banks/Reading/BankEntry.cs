@@ -76,20 +76,11 @@ public sealed record BankEntry
     /// <summary>Whether the entry is a fee of the bank, and not a transfer.</summary>
     public bool IsFee { get; init; }
 
-    /// <summary>Whether the bank marked the statement as a copy or a duplicate.</summary>
-    public bool IsCopy { get; init; }
-
     /// <summary>Whether the bank has announced the entry but has not booked it.</summary>
     public bool IsPending { get; init; }
 
     /// <summary>The position of the entry's statement in its file, from 0.</summary>
     public int Statement { get; init; }
-
-    /// <summary>The first day that the entry's statement covers, if the file states it.</summary>
-    public DateOnly? CoversFrom { get; init; }
-
-    /// <summary>The last day that the entry's statement covers, if the file states it.</summary>
-    public DateOnly? CoversUntil { get; init; }
 
     /// <summary>
     /// Describes a contradiction in the entry, such as details that do not add up to the booking.

@@ -43,11 +43,8 @@ internal sealed class CamtBooking
             IsReversal = CamtDetail.IsUndoing(entry),
             IsFee = !_isCredit && entry.TextAt("BkTxCd", "Domn", "Fmly", "SubFmlyCd")
                 is "CHRG" or "FEES" or "COMM",
-            IsCopy = statement.IsCopy,
             IsPending = (entry.TextAt("Sts") ?? entry.TextAt("Sts", "Cd")) != "BOOK",
             Statement = statement.Position,
-            CoversFrom = statement.From,
-            CoversUntil = statement.Until,
         };
     }
 

@@ -4,16 +4,12 @@ using Tomada.Primitives;
 namespace Tomada.Settlement.Banks.Reading;
 
 /// <summary>The header of a camt statement, which applies to all its entries.</summary>
-internal sealed record CamtStatement(string? Account, DateOnly? From, DateOnly? Until, bool IsCopy)
+internal sealed record CamtStatement(string? Account)
 {
     /// <summary>The statement's position in its file, from 0.</summary>
     public int Position { get; init; }
 
-    public static CamtStatement Of(XmlPart header) => new(
-        AccountIn(header.At("Acct")),
-        DayOf(header.TextAt("FrToDt", "FrDtTm")),
-        DayOf(header.TextAt("FrToDt", "ToDtTm")),
-        header.TextAt("CpyDplctInd") is not null);
+    public static CamtStatement Of(XmlPart header) => new(AccountIn(header.At("Acct")));
 
     public static string? AccountIn(XmlPart? account) => BankValues.Account(
         account?.TextAt("Id", "IBAN") ?? account?.TextAt("Id", "Othr", "Id")

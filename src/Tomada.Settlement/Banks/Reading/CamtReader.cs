@@ -110,8 +110,7 @@ internal sealed class CamtReader(XmlReader xml, BankText text, int entriesMax)
                 statement ??= CamtStatement.Of(header) with { Position = _statements++ };
                 ReadEntry(statement);
             }
-            else if (xml.LocalName is "Acct" or "FrToDt" or "CpyDplctInd"
-                && header.At(xml.LocalName) is null)
+            else if (xml.LocalName is "Acct" && header.At(xml.LocalName) is null)
             {
                 header.Add(ReadPart());
             }

@@ -158,8 +158,6 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
             IsFee = amount.Amount < 0 && (type is "FEE" or "SRVCHG" || texts.Any(Fee().IsMatch)),
             IsPending = _isPending || type == "HOLD" || isScheduled,
             Statement = _statements - 1,
-            CoversFrom = from,
-            CoversUntil = until,
             Doubt = isCut
                 ? $"the amount {BankValues.Shorten(Field("TRNAMT")!, 40)} has a fraction of a cent"
                 : Doubt(hasWrongSign),

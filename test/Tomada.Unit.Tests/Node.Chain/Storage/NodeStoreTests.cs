@@ -40,7 +40,6 @@ public sealed class NodeStoreTests
         using NodeStore reopened = NodeStore.Open(directory.Path);
         Assert.Equal(2, reopened.Chain.TipHeight);
         Assert.Equal([1, 2], reopened.Chain.ReadBlocks(1, 10).Select(block => block.Height));
-        Assert.Equal([2], reopened.Chain.ReadNewestBlocks(1).Select(block => block.Height));
         Assert.Equal([2, 1], reopened.Chain.ReadCertificate(2)!);
         Assert.Equal([3], reopened.Chain.ReadEntry(3)!);
         Assert.Null(reopened.Chain.ReadEntry(4));

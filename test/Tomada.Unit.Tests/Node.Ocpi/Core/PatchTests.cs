@@ -40,7 +40,8 @@ public sealed class PatchTests
     {
         OcpiFields fields = new(Parse("{'a':'1.5','b':1e400,'c':7}"), "cdr");
         Assert.Equal((1.5m, "7"), (fields.Number("a"), fields.Id("c")));
-        Assert.Equal("cdr.a", Assert.Throws<OcpiFieldException>(() => fields.Integer("a")).Field);
+        Assert.Equal(
+            "cdr.a", Assert.Throws<OcpiFieldException>(() => fields.OptionalInteger("a")).Field);
         Assert.Equal("cdr.b", Assert.Throws<OcpiFieldException>(() => fields.Number("b")).Field);
     }
 

@@ -53,8 +53,7 @@ public class BankFileTests
         Assert.Equal(
             ("4711-0", "99", "7", "60.00 BRL"),
             (entry.Account, entry.CounterpartyAccount, entry.EntryId, $"{entry.Booked}"));
-        Assert.Equal(
-            (28, 1, 31), (entry.Day?.Day, entry.CoversFrom?.Day, entry.CoversUntil?.Day));
+        Assert.Equal(28, entry.Day?.Day);
     }
 
     [Fact]

@@ -49,8 +49,6 @@ public class CamtTests
                 Texts = entry.Texts,
                 CounterpartyName = "A & B",
                 CounterpartyAccount = "4711",
-                CoversFrom = new DateOnly(2026, 12, 1),
-                CoversUntil = new DateOnly(2026, 12, 31),
             },
             entry);
     }
@@ -130,15 +128,15 @@ public class CamtTests
     }
 
     [Fact]
-    public void Pending_entries_copies_and_fees_are_marked()
+    public void Pending_entries_and_fees_are_marked_also_in_a_copy()
     {
         string entries = "<CpyDplctInd>DUPL</CpyDplctInd>"
             + Entry("1", "CRDT").Replace("<Cd>BOOK</Cd>", "PDNG", StringComparison.Ordinal)
             + Entry("1", "DBIT", "<BkTxCd><Domn><Fmly><SubFmlyCd>CHRG</SubFmlyCd></Fmly></Domn>"
                 + "</BkTxCd><NtryDtls/>");
         Assert.Equal(
-            [(true, true, false), (true, false, true)],
-            Read(entries).Select(each => (each.IsCopy, each.IsPending, each.IsFee)));
+            [(true, false), (false, true)],
+            Read(entries).Select(each => (each.IsPending, each.IsFee)));
     }
 
     [Fact]
