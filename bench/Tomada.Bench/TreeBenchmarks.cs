@@ -25,8 +25,8 @@ public class TreeBenchmarks
     private readonly Digest[] _many = new Digest[Many];
     private readonly byte[] _entry = new byte[EntrySize];
     private readonly List<TreeNode> _completed = new(2 * Many);
+    private readonly Frontier _log = new();
 
-    private Frontier _log = Frontier.Empty;
     private StateTree _state = StateTree.Empty;
 
     [GlobalSetup]
@@ -34,7 +34,7 @@ public class TreeBenchmarks
     {
         for (int i = 0; i < Values; i++)
         {
-            _log = _log.Append(DigestOf(i));
+            _log.Append(DigestOf(i));
         }
 
         _state = _state.Apply(
@@ -42,14 +42,21 @@ public class TreeBenchmarks
     }
 
     [Benchmark(OperationsPerInvoke = Changed)]
-    public Frontier AppendEntry() =>
-        _leaves.Aggregate(_log, static (log, leaf) => log.Append(leaf));
+    public long AppendEntry()
+    {
+        foreach (Digest leaf in _leaves)
+        {
+            _log.Append(leaf);
+        }
+
+        return _log.Size;
+    }
 
     /// <summary>Hashes 300 bytes, appends, and lists the nodes that a store would keep.</summary>
     [Benchmark(OperationsPerInvoke = Many)]
     public long AppendAndKeepNodes()
     {
-        FrontierBuilder log = new(Frontier.Empty);
+        Frontier log = new();
         _completed.Clear();
         for (int i = 0; i < Many; i++)
         {
@@ -68,14 +75,14 @@ public class TreeBenchmarks
     [Benchmark]
     public Digest RebuildMillionEntries()
     {
-        FrontierBuilder log = new(Frontier.Empty);
+        Frontier log = new();
         for (int i = 0; i < Many; i++)
         {
             BinaryPrimitives.WriteInt32BigEndian(_entry, i);
             log.Append(MerkleTree.LeafHash(_entry));
         }
 
-        return log.ToFrontier().Root;
+        return log.Root;
     }
 
     /// <summary>An inclusion proof and its check in a log of a million, nodes in memory.</summary>

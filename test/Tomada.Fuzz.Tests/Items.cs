@@ -1,6 +1,4 @@
 using System.Formats.Cbor;
-using Tomada.Primitives;
-using Tomada.Transparency;
 
 namespace Tomada.Fuzz.Tests;
 
@@ -66,12 +64,6 @@ internal static class Items
                 yield return [0xA2, 1, .. one, 2, .. other];
                 yield return [0xA3, 0, 1, 1, .. one, 2, .. other];
             }
-        }
-
-        foreach (int size in new[] { 0, 1, 5, 6 })
-        {
-            yield return Frontier.Codec.Encode(Enumerable.Range(0, size).Aggregate(
-                Frontier.Empty, (log, index) => log.Append(Digest.Of([(byte)index]))));
         }
     }
 

@@ -11,7 +11,7 @@ namespace Tomada.Audit;
 internal sealed class ExportSums(Digest network, long from, long to)
 {
     private readonly SortedDictionary<Currency, Int128> _totals = [];
-    private readonly FrontierBuilder _log = new(Frontier.Empty);
+    private readonly Frontier _log = new();
     private long _rows;
     private long _applied;
     private Int128 _energyWh;
@@ -59,7 +59,7 @@ internal sealed class ExportSums(Digest network, long from, long to)
         }
 
         json.WriteEndArray();
-        json.WriteString("root", _log.ToFrontier().Root.ToString());
+        json.WriteString("root", _log.Root.ToString());
         json.WriteEndObject();
     });
 }

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Numerics;
 using Tomada.Primitives;
-using Tomada.Primitives.Encoding;
 
 namespace Tomada.Transparency;
 
@@ -12,65 +10,45 @@ namespace Tomada.Transparency;
 public readonly record struct TreeNode(int Level, long Index, Digest Hash);
 
 /// <summary>
-/// The right edge of the log: the roots of its complete subtrees, largest first, one for each bit
-/// of its size. All that is needed to append and to tell the root (RFC 9162 section 2.1.2).
-/// Immutable.
+/// The right edge of the log: the roots of its complete subtrees, one for each bit of its size.
+/// They are all that is needed to append and to compute the root (RFC 9162 section 2.1.2).
 /// </summary>
 public sealed class Frontier
 {
-    private readonly ImmutableArray<Digest> _peaks;
-
-    internal Frontier(long size, ImmutableArray<Digest> peaks)
-    {
-        Size = size;
-        _peaks = peaks;
-    }
-
-    /// <summary>The log without entries.</summary>
-    public static Frontier Empty { get; } = new(0, []);
-
-    /// <summary>Canonical form: the size, and the subtree roots, largest subtree first.</summary>
-    public static Codec<Frontier> Codec { get; } = RecordCodec<Stored>.Versioned(1)
-        .Field(1, "size", stored => stored.Size, Codecs.Long(0, TreeLimits.LogSizeMax))
-        .Field(2, "peaks", stored => stored.Peaks, Codecs.List(Digest.Codec, 0, 49))
-        .Convert(
-            stored => BitOperations.PopCount((ulong)stored.Size) == stored.Peaks.Length
-                ? new Frontier(stored.Size, stored.Peaks)
-                : throw new FormatException("A log's edge has one hash for each bit of its size."),
-            frontier => new Stored(frontier.Size, frontier._peaks),
-            "the size of a log and one hash for each bit of it");
+    // The complete subtree of 2^i entries, where bit i of the size is set.
+    private readonly Digest[] _peaks = new Digest[49];
 
     /// <summary>Number of entries; 0 to <see cref="TreeLimits.LogSizeMax"/>.</summary>
-    public long Size { get; }
+    public long Size { get; private set; }
 
     /// <summary>Root of all entries (RFC 9162 section 2.1.1).</summary>
     public Digest Root
     {
         get
         {
-            if (_peaks.IsEmpty)
+            if (Size == 0)
             {
                 return MerkleTree.EmptyRoot;
             }
 
-            Digest root = _peaks[^1];
-            for (int i = _peaks.Length - 2; i >= 0; i--)
+            int lowest = BitOperations.TrailingZeroCount(Size);
+            Digest root = _peaks[lowest];
+            for (int level = lowest + 1; level < _peaks.Length; level++)
             {
-                root = MerkleTree.NodeHash(_peaks[i], root);
+                if (((Size >> level) & 1) == 1)
+                {
+                    root = MerkleTree.NodeHash(_peaks[level], root);
+                }
             }
 
             return root;
         }
     }
 
-    /// <summary>The log with one entry more.</summary>
-    /// <param name="leafHash">The entry's <see cref="MerkleTree.LeafHash"/>.</param>
-    public Frontier Append(Digest leafHash) => Append(leafHash, null);
-
-    /// <summary>The log with one entry more, and the nodes that it completed.</summary>
+    /// <summary>Appends one entry.</summary>
     /// <param name="leafHash">The entry's <see cref="MerkleTree.LeafHash"/>.</param>
     /// <param name="completed">Receives the leaf and every subtree that is now complete.</param>
-    public Frontier Append(Digest leafHash, ICollection<TreeNode>? completed)
+    public void Append(Digest leafHash, ICollection<TreeNode>? completed = null)
     {
         Invariant.Require(Size < TreeLimits.LogSizeMax, "a log has at most 2^48 entries");
         Digest hash = leafHash;
@@ -78,15 +56,11 @@ public sealed class Frontier
         int merged = BitOperations.TrailingZeroCount(~Size);
         for (int level = 1; level <= merged; level++)
         {
-            hash = MerkleTree.NodeHash(_peaks[^level], hash);
+            hash = MerkleTree.NodeHash(_peaks[level - 1], hash);
             completed?.Add(new TreeNode(level, Size >> level, hash));
         }
 
-        return new Frontier(Size + 1, [.. _peaks.AsSpan(0, _peaks.Length - merged), hash]);
+        _peaks[merged] = hash;
+        Size++;
     }
-
-    /// <summary>The roots of complete subtrees, largest first.</summary>
-    internal ReadOnlySpan<Digest> Peaks => _peaks.AsSpan();
-
-    private sealed record Stored(long Size, ImmutableArray<Digest> Peaks);
 }

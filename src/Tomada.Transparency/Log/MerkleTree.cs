@@ -40,13 +40,13 @@ public static class MerkleTree
     /// <summary>Root over leaf hashes, in log order (RFC 9162 section 2.1.1).</summary>
     public static Digest Root(IEnumerable<Digest> leafHashes)
     {
-        FrontierBuilder log = new(Frontier.Empty);
+        Frontier log = new();
         foreach (Digest leaf in leafHashes)
         {
             log.Append(leaf);
         }
 
-        return log.ToFrontier().Root;
+        return log.Root;
     }
 
     /// <summary>Root of the first entries, from stored nodes.</summary>

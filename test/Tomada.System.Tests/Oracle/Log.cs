@@ -14,11 +14,11 @@ internal sealed class Log
     public Log(int size)
     {
         _entries = [.. Enumerable.Range(0, size).Select(Signer.Entry)];
-        Frontier frontier = Frontier.Empty;
+        Frontier frontier = new();
         List<TreeNode> completed = [];
         foreach (byte[] entry in _entries)
         {
-            frontier = frontier.Append(MerkleTree.LeafHash(entry), completed);
+            frontier.Append(MerkleTree.LeafHash(entry), completed);
             _roots.Add(frontier.Root);
         }
 

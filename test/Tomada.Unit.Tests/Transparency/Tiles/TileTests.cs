@@ -117,10 +117,10 @@ public class TileTests
         Digest[] leaves = Signer.Leaves(Size);
         Dictionary<(int, long), Digest> nodes = [];
         List<TreeNode> completed = [];
-        Frontier frontier = Frontier.Empty;
+        Frontier frontier = new();
         foreach (Digest leaf in leaves)
         {
-            frontier = frontier.Append(leaf, completed);
+            frontier.Append(leaf, completed);
         }
 
         foreach (TreeNode node in completed)
