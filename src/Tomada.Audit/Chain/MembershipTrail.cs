@@ -80,7 +80,7 @@ internal sealed class MembershipTrail
         }
 
         string? wrong = null;
-        foreach (Effect effect in EffectsOf(entry))
+        foreach (Effect effect in Entry.EffectsOf(entry))
         {
             switch (effect)
             {
@@ -98,13 +98,6 @@ internal sealed class MembershipTrail
 
         return wrong;
     }
-
-    private static ImmutableArray<Effect> EffectsOf(Entry entry) => entry switch
-    {
-        TransactionEntry each => each.Effects,
-        RuleEntry each => each.Effects,
-        _ => [],
-    };
 
     private void TakeWish(Transaction content)
     {

@@ -19,8 +19,8 @@ internal sealed class BrokenInvariant(
     /// <param name="theirs">What the log has; null: no entry.</param>
     public string? Of(Entry? own, Entry? theirs)
     {
-        ImmutableArray<Effect> mine = EffectsOf(own);
-        ImmutableArray<Effect> other = EffectsOf(theirs);
+        ImmutableArray<Effect> mine = Entry.EffectsOf(own);
+        ImmutableArray<Effect> other = Entry.EffectsOf(theirs);
         List<Effect> extra = Less(other, mine);
         List<Effect> sound = Less(other, [.. extra]);
         return extra.Select(each => Of(each, theirs, mine, sound))
@@ -52,7 +52,7 @@ internal sealed class BrokenInvariant(
     private string? Of(
         Effect extra, Entry? entry, ImmutableArray<Effect> mine, List<Effect> sound) => extra switch
         {
-            Posted posted => OfPosted(posted, EffectsOf(entry)),
+            Posted posted => OfPosted(posted, Entry.EffectsOf(entry)),
             CdrAccepted accepted => OfAccepted(accepted),
             PeriodClosed closed => OfClosed(
                 closed.Period, mine.OfType<PeriodClosed>().FirstOrDefault()?.Period),
@@ -148,7 +148,7 @@ internal sealed class BrokenInvariant(
     // Whether the leg has a hold before this entry, and the entry's own sound part leaves it.
     private bool IsPending(LegId leg, List<Effect> sound)
     {
-        Effect[] earlier = [.. before.SelectMany(each => EffectsOf(each)), .. sound];
+        Effect[] earlier = [.. before.SelectMany(each => Entry.EffectsOf(each)), .. sound];
         return (parent.Holds.ContainsKey(leg)
                 || earlier.Any(each => each is TripHeld held && held.Trip == leg.Trip))
             && !earlier.Any(each => each switch
@@ -180,11 +180,4 @@ internal sealed class BrokenInvariant(
 
         return left;
     }
-
-    private static ImmutableArray<Effect> EffectsOf(Entry? entry) => entry switch
-    {
-        TransactionEntry each => each.Effects,
-        RuleEntry each => each.Effects,
-        _ => [],
-    };
 }

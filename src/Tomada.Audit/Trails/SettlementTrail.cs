@@ -144,7 +144,7 @@ public static class SettlementTrail
         {
             for (int i = 0; i < block.Entries.Length; i++)
             {
-                foreach (Effect effect in EffectsOf(block.Entries[i]))
+                foreach (Effect effect in Entry.EffectsOf(block.Entries[i]))
                 {
                     switch (effect)
                     {
@@ -187,7 +187,8 @@ public static class SettlementTrail
         {
             for (int i = 0; i < block.Entries.Length && _payments.Count > 0; i++)
             {
-                foreach (Payment each in EffectsOf(block.Entries[i]).SelectMany(ChangedPayments))
+                foreach (Payment each in
+                    Entry.EffectsOf(block.Entries[i]).SelectMany(ChangedPayments))
                 {
                     _payments[each.Number] =
                         _payments.TryGetValue(each.Number, out SettledPayment? known)
@@ -224,7 +225,7 @@ public static class SettlementTrail
         /// <summary>Notes the payments that an entry confirmed or wrote off.</summary>
         private void TakeEnds(Entry entry, long index)
         {
-            foreach (Effect effect in EffectsOf(entry))
+            foreach (Effect effect in Entry.EffectsOf(entry))
             {
                 switch (effect)
                 {
@@ -303,12 +304,5 @@ public static class SettlementTrail
                     .ThenBy(each => each.Claim.Amount.Currency).ThenBy(each => each.Index),
             ];
         }
-
-        private static ImmutableArray<Effect> EffectsOf(Entry entry) => entry switch
-        {
-            TransactionEntry each => each.Effects,
-            RuleEntry each => each.Effects,
-            _ => [],
-        };
     }
 }

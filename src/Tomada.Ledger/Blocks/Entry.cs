@@ -20,6 +20,14 @@ public abstract record Entry
     }
 
     public static Codec<Entry> Codec => s_codec;
+
+    /// <summary>Returns the effects of an entry. A block header has none.</summary>
+    public static ImmutableArray<Effect> EffectsOf(Entry? entry) => entry switch
+    {
+        TransactionEntry transaction => transaction.Effects,
+        RuleEntry rules => rules.Effects,
+        _ => [],
+    };
 }
 
 /// <summary>A transaction in the log.</summary>

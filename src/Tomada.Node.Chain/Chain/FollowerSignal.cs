@@ -35,7 +35,7 @@ internal sealed class FollowerSignal(TimeProvider time)
         for (int i = 0; i < block.Entries.Length; i++)
         {
             Transaction? transaction = block.Transactions[i]?.Content;
-            if (!HandlerLedger.EffectsOf(block.Entries[i]).IsEmpty
+            if (!Entry.EffectsOf(block.Entries[i]).IsEmpty
                 || (transaction is not null && !IsCatalogUpdate(transaction, self)))
             {
                 return false;

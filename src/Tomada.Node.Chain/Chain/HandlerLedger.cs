@@ -79,15 +79,7 @@ public sealed record HandlerLedger(
 
     /// <summary>Every effect of a block, in the log's order.</summary>
     public static IEnumerable<Effect> EffectsOf(AppliedBlock block) =>
-        block.Entries.SelectMany(entry => EffectsOf(entry));
-
-    /// <summary>Every effect of an entry.</summary>
-    public static ImmutableArray<Effect> EffectsOf(Entry entry) => entry switch
-    {
-        TransactionEntry transaction => transaction.Effects,
-        RuleEntry rules => rules.Effects,
-        _ => [],
-    };
+        block.Entries.SelectMany(entry => Entry.EffectsOf(entry));
 
     /// <summary>Lists the EVSEs whose record a block may have changed.</summary>
     public static IEnumerable<EvseId> ListChangedEvses(AppliedBlock block) => block.Transactions

@@ -44,7 +44,7 @@ internal sealed class BlockChanges(HistoryView history)
                 Note(SubjectOf(body), entry.Index, block.Seal.Time);
             }
 
-            foreach (Effect effect in DayCounts.EffectsOf(entry))
+            foreach (Effect effect in Entry.EffectsOf(entry.Entry))
             {
                 Note(SubjectOf(effect), entry.Index, block.Seal.Time);
                 next = effect is RulesChanged changed ? Edition.Of(changed.Rules) : next;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
@@ -64,14 +63,7 @@ internal sealed class MoneyProofs(PublicLog log, ChainStore chain)
         : null;
 
     private long? IndexOf(Timestamp at, Func<Effect, bool> isIt) => BlockAt(at)?.Entries
-        .FirstOrDefault(each => EffectsOf(each.Entry).Any(isIt))?.Index;
-
-    private static ImmutableArray<Effect> EffectsOf(Entry entry) => entry switch
-    {
-        TransactionEntry each => each.Effects,
-        RuleEntry each => each.Effects,
-        _ => [],
-    };
+        .FirstOrDefault(each => Entry.EffectsOf(each.Entry).Any(isIt))?.Index;
 
     /// <summary>Finds a block by binary search; block times strictly increase.</summary>
     private BlockView? BlockAt(Timestamp time)

@@ -1,5 +1,4 @@
 using Tomada.Ledger;
-using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Telemetry;
@@ -24,7 +23,7 @@ internal sealed partial class LedgerLog(CompanyId self, ILoggerFactory logs)
                 WriteTransaction(block, signed, entry);
             }
 
-            foreach (Effect effect in HandlerLedger.EffectsOf(block.Entries[i]))
+            foreach (Effect effect in Entry.EffectsOf(block.Entries[i]))
             {
                 WriteReservation(block, effect);
                 WriteSession(block, effect);

@@ -109,7 +109,7 @@ public sealed class RepeatedCommandTests : IAsyncDisposable
         {
             AppliedBlock[] blocks = [.. _ledger.Blocks.Skip(_blocksSeen)];
             _blocksSeen += blocks.Length;
-            blocks.SelectMany(each => each.Entries).SelectMany(x => HandlerLedger.EffectsOf(x))
+            blocks.SelectMany(each => each.Entries).SelectMany(x => Entry.EffectsOf(x))
                 .ToList().ForEach(_handler.On);
             for (int i = 0; i < perTick && _broker.Sent.TryDequeue(out Outgoing? command); i++)
             {

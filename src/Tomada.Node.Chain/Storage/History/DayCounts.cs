@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -25,13 +24,6 @@ internal static class DayCounts
         _ => null,
     };
 
-    public static ImmutableArray<Effect> EffectsOf(EntryView entry) => entry.Entry switch
-    {
-        TransactionEntry transaction => transaction.Effects,
-        RuleEntry rule => rule.Effects,
-        _ => [],
-    };
-
     private static IEnumerable<DaySum> Of(EntryView entry)
     {
         Transaction? content = entry.Transaction?.Content;
@@ -54,8 +46,8 @@ internal static class DayCounts
 
         // A corrected report is the same session again.
         bool isCorrection = content?.Body is ReportLeg { Session.Attempt: > 1 }
-            && !EffectsOf(entry).Any(effect => effect is LegEnded);
-        foreach (DaySum each in EffectsOf(entry).Where(_ => !isCorrection)
+            && !Entry.EffectsOf(entry.Entry).Any(effect => effect is LegEnded);
+        foreach (DaySum each in Entry.EffectsOf(entry.Entry).Where(_ => !isCorrection)
             .SelectMany(effect => Of(effect, content?.Company)))
         {
             yield return each;

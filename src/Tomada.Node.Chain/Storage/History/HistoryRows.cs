@@ -227,7 +227,7 @@ internal static class HistoryRows
         }
         else if (body is ReportCharge)
         {
-            Cdr cdr = DayCounts.EffectsOf(entry).OfType<CdrIssued>().Single().Cdr;
+            Cdr cdr = Entry.EffectsOf(entry.Entry).OfType<CdrIssued>().Single().Cdr;
             ReportRows.Write(
                 connection, new(entry.Index, cdr.Session, cdr.IssuedAt, transaction.Id));
         }

@@ -63,7 +63,7 @@ internal static class NettingRows
         }
 
         foreach (PeriodClosed closed in
-            block.Entries.SelectMany(each => DayCounts.EffectsOf(each)).OfType<PeriodClosed>())
+            block.Entries.SelectMany(each => Entry.EffectsOf(each.Entry)).OfType<PeriodClosed>())
         {
             Write(connection, closed.Period, DayRows.DayOf(at));
         }
@@ -85,7 +85,7 @@ internal static class NettingRows
         Timestamp at = block.Seal.Time;
         foreach (EntryView entry in block.Entries)
         {
-            foreach (Effect effect in DayCounts.EffectsOf(entry))
+            foreach (Effect effect in Entry.EffectsOf(entry.Entry))
             {
                 if (effect is PeriodClosed closed && closed.Period.Until == at)
                 {

@@ -42,7 +42,7 @@ internal static class RevenueRows
         List<DaySum> sums = [];
         foreach (EntryView entry in block.Entries)
         {
-            ImmutableArray<Effect> effects = DayCounts.EffectsOf(entry);
+            ImmutableArray<Effect> effects = Entry.EffectsOf(entry.Entry);
             for (int at = 0; at < effects.Length; at++)
             {
                 sums.AddRange(Of(effects[at], effects.ElementAtOrDefault(at + 1), day));

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -110,5 +109,5 @@ internal sealed class EndSearch(
 
     private static IEnumerable<Effect> EffectsOf(StoredBlock block) =>
         block.Decode().Entries
-            .SelectMany(bytes => HandlerLedger.EffectsOf(Entry.Codec.Decode(bytes)));
+            .SelectMany(bytes => Entry.EffectsOf(Entry.Codec.Decode(bytes)));
 }

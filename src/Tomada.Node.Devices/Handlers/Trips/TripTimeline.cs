@@ -98,7 +98,7 @@ internal sealed class TripTimeline(HandlerLedger ledger, NodeStore store, Device
                         fold = new TripFold(id, body.Legs.Length);
                     }
 
-                    foreach (Effect effect in HandlerLedger.EffectsOf(entry.Entry))
+                    foreach (Effect effect in Entry.EffectsOf(entry.Entry))
                     {
                         if (TripFold.TripOf(effect) == id)
                         {
