@@ -114,15 +114,4 @@ public sealed record ExampleTrip(
         .Field(4, "vehicle", trip => trip.Vehicle, Codecs.Text(1, IdRules.NameMax))
         .Field(5, "startSocPermille", trip => trip.StartSocPermille, Codecs.Int(0, 1000))
         .Field(6, "reserveSocPermille", trip => trip.ReserveSocPermille, Codecs.Int(0, 900));
-
-    /// <summary>The query of this trip for a departure and its car.</summary>
-    public TripQuery At(Timestamp departure, VehicleModel vehicle) => new()
-    {
-        From = From,
-        To = To,
-        Departure = departure,
-        Vehicle = vehicle,
-        StartSocPermille = StartSocPermille,
-        ReserveSocPermille = ReserveSocPermille,
-    };
 }

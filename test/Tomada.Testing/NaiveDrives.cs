@@ -105,7 +105,7 @@ internal static class NaiveDrives
             (int first, int end) = key == Key(timeMs, milliWh) ? roads.EdgesOf(node) : (0, 0);
             for (int edge = first; edge < end; edge++)
             {
-                int speedKmh = Math.Min(roads.SpeedKmh(edge), 120);
+                int speedKmh = Math.Min(roads.Row(edge).SpeedKmh, 120);
                 long wayMs = timeMs + RouteEdge.DrivingMs(roads.LengthM(edge), speedKmh);
                 long wayMilliWh = milliWh + RouteEdge.DrivingMilliWh(
                     car,
@@ -113,7 +113,7 @@ internal static class NaiveDrives
                     speedKmh,
                     Math.Min(roads.Row(edge).LimitKmh, 120),
                     roads.Traits(edge),
-                    roads.Slope(edge));
+                    roads.Row(edge).Slope);
                 int target = roads.Target(edge);
                 if (known[target] is not var (thereMs, thereMilliWh)
                     || Key(wayMs, wayMilliWh).CompareTo(Key(thereMs, thereMilliWh)) < 0)

@@ -6,6 +6,7 @@ using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 using Tomada.Replication;
+using Tomada.Testing.Nodes;
 using Tomada.Transparency;
 
 namespace Tomada.Lab.Bench;

@@ -4,6 +4,7 @@ using Tomada.Demo.Cars;
 using Tomada.Demo.Scenario;
 using Tomada.Primitives;
 using Tomada.Routing;
+using Tomada.Testing;
 
 namespace Tomada.Lab.Bench;
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 
 namespace Tomada.DeviceApi.Contract;
 
@@ -40,9 +39,6 @@ public abstract record DeviceMessage
         Read(envelope, out string? why);
         return why;
     }
-
-    /// <summary>JSON Schema of the body.</summary>
-    public abstract JsonObject BodySchema();
 }
 
 /// <summary>A message with a body of this type.</summary>
@@ -54,8 +50,6 @@ public sealed record DeviceMessage<T> : DeviceMessage
         envelope.TryRead(out T? body, out why);
         return body;
     }
-
-    public override JsonObject BodySchema() => SchemaWriter.Write(T.Json, T.Rules);
 }
 
 /// <summary>A reply that brings something of this type when it is OK.</summary>
@@ -67,11 +61,4 @@ public sealed record DeviceReply<TResult> : DeviceMessage
             && (reply.Body is null || reply.TryRead(out TResult? _, out why))
                 ? reply
                 : null;
-
-    public override JsonObject BodySchema()
-    {
-        JsonObject schema = SchemaWriter.Write(Reply.Json, Reply.Rules);
-        schema["properties"]!["body"] = SchemaWriter.Write(TResult.Json, TResult.Rules);
-        return schema;
-    }
 }

@@ -113,20 +113,6 @@ public sealed class RoadGraph
     /// <summary>The place with this id, or null.</summary>
     public Place? Find(PlaceId id) => NodeOf(id) is >= 0 and int node ? Places[node] : null;
 
-    /// <summary>Searches the whole graph for the fastest way. Null if there is none.</summary>
-    /// <param name="from">One end.</param>
-    /// <param name="to">The other.</param>
-    /// <param name="speedMaxKmh">The driver's own limit; slower roads keep their speed.</param>
-    public RoutePath? FastestPath(
-        PlaceId from, PlaceId to, int speedMaxKmh = RoutingLimits.SpeedMaxKmh)
-    {
-        int source = NodeOf(from);
-        int target = NodeOf(to);
-        return source < 0 || target < 0
-            ? null
-            : FastestWay.Between(this, source, target, speedMaxKmh);
-    }
-
     internal static RoadGraph Read(ColumnReader reader)
     {
         PlaceList places = PlaceList.Read(reader);
@@ -198,11 +184,7 @@ public sealed class RoadGraph
 
     internal int LengthM(int edge) => Row(edge).LengthM;
 
-    internal int SpeedKmh(int edge) => Row(edge).SpeedKmh;
-
     internal RoadTraits Traits(int edge) => Row(edge).Traits;
-
-    internal Slope Slope(int edge) => Row(edge).Slope;
 
     internal RouteEdge Drive(int from, int edge, int speedMaxKmh)
     {

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Tomada.DeviceApi.Contract;
 using Tomada.Testing.Examples;
+using Tomada.Testing.Schemas;
 
 namespace Tomada.DeviceApi.Tests;
 

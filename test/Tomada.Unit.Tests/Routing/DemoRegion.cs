@@ -20,7 +20,15 @@ internal static class DemoRegion
 
     public static VehicleModel Car { get; } = Cars.Single(car => car.Id == Trip.Vehicle);
 
-    public static TripQuery Query { get; } = Trip.At(Departure, Car);
+    public static TripQuery Query { get; } = new()
+    {
+        From = Trip.From,
+        To = Trip.To,
+        Departure = Departure,
+        Vehicle = Car,
+        StartSocPermille = Trip.StartSocPermille,
+        ReserveSocPermille = Trip.ReserveSocPermille,
+    };
 
     public static RoadGraph Graph { get; } = RegionData.BuildRoads();
 

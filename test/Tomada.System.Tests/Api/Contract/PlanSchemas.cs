@@ -5,6 +5,7 @@ using Tomada.DeviceApi;
 using Tomada.DeviceApi.Contract;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Testing.Examples;
+using Tomada.Testing.Schemas;
 
 namespace Tomada.Api.Tests.Contract;
 

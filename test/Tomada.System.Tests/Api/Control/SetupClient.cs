@@ -1,7 +1,9 @@
-namespace Tomada.Api.Control;
+using Tomada.Api.Control;
+
+namespace Tomada.Api.Tests.Control;
 
 /// <summary>Calls the control API's routes for drivers, imports and the OCPP gateway.</summary>
-public sealed class SetupClient(ControlClient control)
+internal sealed class SetupClient(ControlClient control)
 {
     public Task<SetupAnswer> ProgressAsync(CancellationToken stop) =>
         control.GetAsync<SetupAnswer>("setup", stop);

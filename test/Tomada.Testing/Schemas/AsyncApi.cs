@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using Tomada.DeviceApi;
+using Tomada.DeviceApi.Contract;
 using Tomada.DeviceApi.Json;
 
-namespace Tomada.DeviceApi.Contract;
+namespace Tomada.Testing.Schemas;
 
 /// <summary>The AsyncAPI 3.0 document of the interface, written from the contract.</summary>
-public static class AsyncApi
+internal static class AsyncApi
 {
     private const string Envelopes = "#/components/schemas/";
 

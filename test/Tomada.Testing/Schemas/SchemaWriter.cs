@@ -2,11 +2,13 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Schema;
 using System.Text.Json.Serialization.Metadata;
+using Tomada.DeviceApi;
+using Tomada.DeviceApi.Contract;
 using Tomada.DeviceApi.Json;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
-namespace Tomada.DeviceApi.Contract;
+namespace Tomada.Testing.Schemas;
 
 /// <summary>
 /// JSON Schema (draft 2020-12) of a record: its form from the serializer that reads and writes it,
@@ -19,6 +21,25 @@ internal static class SchemaWriter
     private const string TripOf = "[0-9a-f]{64}";
     private const string Time =
         @"^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d{1,7})?(Z|[+-]\d{2}:\d{2})$";
+
+    /// <summary>JSON Schema of a message's body.</summary>
+    public static JsonObject BodySchema(this DeviceMessage message)
+    {
+        Type type = message.GetType();
+        JsonObject body = (JsonObject)typeof(SchemaWriter).GetMethod(nameof(WriteBody))!
+            .MakeGenericMethod(type.GenericTypeArguments).Invoke(null, null)!;
+        if (type.GetGenericTypeDefinition() != typeof(DeviceReply<>))
+        {
+            return body;
+        }
+
+        JsonObject reply = WriteBody<Reply>();
+        reply["properties"]!["body"] = body;
+        return reply;
+    }
+
+    public static JsonObject WriteBody<T>()
+        where T : class, IDeviceBody<T> => Write(T.Json, T.Rules);
 
     public static JsonObject Write(JsonTypeInfo type, BodyRules rules)
     {

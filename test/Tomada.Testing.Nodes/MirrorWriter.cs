@@ -1,15 +1,15 @@
+using Tomada.Audit;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Replication;
 using Tomada.Transparency;
 
-namespace Tomada.Audit;
+namespace Tomada.Testing.Nodes;
 
 /// <summary>
-/// Writes a mirror from a network's own blocks. Whoever has a chain can publish it this way; memory
-/// does not grow with the log.
+/// Writes a mirror from a network's own blocks. Memory does not grow with the log.
 /// </summary>
-public sealed class MirrorWriter
+internal sealed class MirrorWriter
 {
     private readonly MirrorFolder _mirror;
     private readonly TileBuilder _tiles;
