@@ -22,9 +22,6 @@ internal static unsafe class Coverage
     /// <summary>The counters of the last execution.</summary>
     private static Span<byte> Map => new(s_map, MapSize);
 
-    /// <summary>Whether the assemblies count branches; a test holds it.</summary>
-    public static bool IsCounting => Map.IndexOfAnyExcept((byte)0) >= 0;
-
     /// <summary>Forgets the last execution.</summary>
     public static void Clear()
     {

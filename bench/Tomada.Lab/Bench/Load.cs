@@ -76,11 +76,6 @@ internal sealed class Load : IDisposable
         return new Load(connected, perSecond, stop);
     }
 
-    /// <summary>The same with submitters that are connected.</summary>
-    public static Load Start(
-        List<ISubmitter> connected, double? perSecond, CancellationToken stop) =>
-        new(connected, perSecond, stop);
-
     /// <summary>
     /// Waits until the load has run for a time. If nothing was decided in that time, as on an
     /// overloaded machine, it waits for the first decision.

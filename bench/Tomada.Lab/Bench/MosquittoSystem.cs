@@ -26,8 +26,6 @@ internal sealed class MosquittoSystem : IAsyncDisposable
 
     public IReadOnlyList<string> Secrets { get; }
 
-    public int ProcessId => _process.Id;
-
     /// <summary>Null when it is not installed.</summary>
     public static async Task<MosquittoSystem?> StartAsync(
         string folder, int devices, CancellationToken stop)

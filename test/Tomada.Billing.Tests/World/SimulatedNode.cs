@@ -1,6 +1,5 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Chain;
-using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Handlers;
 using Tomada.Node.Hosting;
@@ -51,8 +50,6 @@ internal sealed class SimulatedNode : IAsyncDisposable
     public HandlerLedger Ledger => _node.Ledger;
 
     public Supervisor Tasks => _node.Tasks;
-
-    public HealthSources Health => _node.Health;
 
     public BusinessServices Services => _node.Services;
 

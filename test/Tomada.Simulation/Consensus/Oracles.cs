@@ -24,9 +24,6 @@ public sealed class Oracles(
     /// <summary>Highest height that an honest node decided.</summary>
     public long HighestDecided { get; private set; }
 
-    /// <summary>The leader of ballot 0 at the height after the highest decided one.</summary>
-    public CompanyId? NextLeader => _term?.Leader;
-
     /// <summary>Begins the first leader's term at genesis.</summary>
     public void Begin(Timestamp genesisTime) =>
         _term = LeaderTerm.AtGenesis(membersAt(1), genesisTime);
