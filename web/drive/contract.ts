@@ -53,12 +53,10 @@ export type Window = Stop['window'];
 export type Leg = Item<Requests['reserve']['legs']>;
 export type Journey = Omit<NonNullable<Requests['reserve']['journey']>, 'plan'> & { plan: PlanRequest };
 export type ReserveReply = Replies['reserve'];
-export type ReservedLeg = Item<ReserveReply['legs']>;
 
 /** The state of a trip, and of its legs in driving order. */
 export type Reservation = Events['reservation'];
 export type LegCosts = Item<Replies['costs']['legs']>;
-export type Extension = Item<LegCosts['more']>;
 export type Price = Events['price'];
 export type CheckReply = Replies['check'];
 export type StopChange = Item<CheckReply['changes']>;

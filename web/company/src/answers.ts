@@ -22,7 +22,6 @@ export type Device = Schemas['Device'];
 export type Estimate = Schemas['Estimate'];
 export type Hours = NonNullable<PutLocation['hours']>;
 export type Weekly = Hours['week'][number];
-export type PriceList = Schemas['LedgerPutTariff'] | Schemas['LedgerPutOcpiTariff'];
 export type Restrictions =
   NonNullable<Schemas['LedgerOcpiTariff']['elements'][number]['restrictions']>;
 

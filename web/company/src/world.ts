@@ -73,9 +73,5 @@ export const ledgerMs = derived([facts, wallMs], ([$facts, $wallMs]) =>
       ),
 );
 
-/** So many days from now on the ledger's clock. */
-export const inDays = (days: number): string =>
-  new Date(get(ledgerMs) + days * 86_400_000).toISOString();
-
 /** The currency of the company's country, with which a new price starts. */
 export const homeCurrency = (): string => currencyOf(get(facts)?.network.self ?? '') || 'BRL';

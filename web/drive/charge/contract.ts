@@ -3,7 +3,6 @@ import type { Events, Replies, Requests } from '../api-types';
 import type { Sent } from '../contract';
 
 export type QuoteReply = Replies['quote'];
-export type Quote = QuoteReply['quote'];
 export type StartRequest = Sent<'start'>;
 export type Progress = Events['progress'];
 
