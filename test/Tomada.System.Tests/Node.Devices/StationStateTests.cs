@@ -78,6 +78,19 @@ public sealed class StationStateTests : IAsyncDisposable
     }
 
     [Fact]
+    public void The_status_of_a_station_in_this_process_outlasts_a_clients_next_request()
+    {
+        _broker.IsConnected = true;
+        Live(bs: 1);
+        for (int second = 0; second < 100; second++)
+        {
+            _wall.Advance(TimeSpan.FromSeconds(1));
+            TimeSpan left = _desk.Describe()[0].Evses[0].Shown.ValidUntil.Since(WallNow);
+            Assert.True(left > 2 * DeviceLimits.HeartbeatInterval, $"{left} at second {second}");
+        }
+    }
+
+    [Fact]
     public void The_list_of_stations_is_the_same_object_until_a_status_changes_or_expires()
     {
         Live(bs: 1);

@@ -123,6 +123,13 @@ internal sealed class StationBook(HandlerLedger ledger, DeviceBroker broker, Tim
         long untilMs = evses.Where(each => each.Shown.Source == StatusSource.Station)
             .Select(each => each.Shown.ValidUntil.UnixMs)
             .Append(isAlive ? SilentFromMs(station) : long.MaxValue).Min();
+        if (isAlive && broker.IsInProcess(station.Address))
+        {
+            // No heartbeat renews it, and clients show a status only while it is valid.
+            untilMs = Math.Min(
+                untilMs, station.HeardMs + (long)DeviceLimits.HeartbeatInterval.TotalMilliseconds);
+        }
+
         return (new StationShown(station.Address.Id, isAlive, evses), untilMs);
     }
 
