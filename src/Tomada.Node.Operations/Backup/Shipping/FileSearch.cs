@@ -1,4 +1,5 @@
 using Tomada.Node.Keys;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Backup.Shipping;
 
@@ -100,9 +101,13 @@ internal sealed class FileSearch(string directory, TimeProvider wall, Action<str
     /// <summary>Starts or ends the watch, and returns how many folders must be checked.</summary>
     private double CountDue(TimeSpan passed)
     {
-        if (_watch is { HasFailed: true })
+        MayWatch &= _watch is not { HasFailed: true };
+
+        // A network share does not report what another machine writes.
+        bool needsWatch = MayWatch && _toCheck.Count > ShippingLimits.FolderChecksMin
+            && !GatewayDatabase.IsRemote(directory, GatewayDatabase.Name);
+        if (!needsWatch)
         {
-            MayWatch = false;
             Dispose();
         }
 
@@ -111,7 +116,7 @@ internal sealed class FileSearch(string directory, TimeProvider wall, Action<str
             return Math.Ceiling(_toCheck.Count * (passed / ShippingLimits.WatchedCheckPeriod));
         }
 
-        if (MayWatch && _toCheck.Count > ShippingLimits.FolderChecksMin)
+        if (needsWatch)
         {
             // It does not report the changes before its start.
             _watch = new FolderWatch(Path.GetFullPath(Chargers.TrimEnd('/'), _root.FullPath));

@@ -72,6 +72,22 @@ public sealed class FileSearchTests : IDisposable
     }
 
     [Fact]
+    public void The_folders_of_a_gateway_on_another_machine_are_all_checked_each_second()
+    {
+        _search.MayWatch = true;
+        Search();
+        File.WriteAllText(
+            Path.Combine(_data.Path, "ocpp", Sqlite.GatewayDatabase.HostFileName), "elsewhere");
+
+        for (int second = 0; second < 3; second++)
+        {
+            long checks = _search.Checks;
+            Search();
+            Assert.InRange(_search.Checks - checks, Stations, 2 * Stations);
+        }
+    }
+
+    [Fact]
     public void Replaced_and_deleted_files_are_found_within_a_second()
     {
         Search();
