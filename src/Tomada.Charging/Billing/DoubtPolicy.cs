@@ -24,6 +24,7 @@ internal static class DoubtPolicy
     public static bool IsWorthReview(CpoSession session) => session.Report switch
     {
         { Doubt: null } => false,
+        { Doubt: var doubt } when LostStop.IsCauseOf(doubt) => true,
         { Doubt.ClaimedWh: { } claimedWh } =>
             claimedWh - session.Last.EnergyWh >= ChargingLimits.RecoverableMinWh,
 

@@ -96,10 +96,12 @@ public static class SessionLifecycle
         CdrRecovered(var cdr, var isLive) => Recover(session, cdr, isLive),
         ListedByEmsp(var home) =>
             Hold(session with { Home = home }, [new(HoldCode.LostInRestore, home)]),
-        InvoiceInDoubt(var isOld) when isOld || session.State == CpoState.Recorded =>
+        InvoiceInDoubt { IsDecisionOld: true } =>
             Hold(WithoutRequest(session), [new(HoldCode.MayBeInvoiced)]),
+        InvoiceInDoubt when session.State == CpoState.Recorded =>
+            Hold(session, [new(HoldCode.MayBeInvoiced), .. session.Causes]),
         InvoiceInDoubt => Notify(session, session.Causes.Add(new(HoldCode.MayBeInvoiced))),
-        Superseded => Enter(session with { Decided = session.Total }, CpoState.WrittenOff),
+        Superseded => Enter(AsDuplicate(session), CpoState.WrittenOff),
         BackendVoided(var isLive) =>
             Enter(WithoutRequest(session) with { IsEndSent = false }, Voided(isLive)),
         BackendCorrected(var attempt) =>

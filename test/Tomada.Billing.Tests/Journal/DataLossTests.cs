@@ -2,6 +2,8 @@ using System.Globalization;
 using Tomada.Api.Control;
 using Tomada.Billing.Tests.World;
 using Tomada.Charging;
+using Tomada.DeviceApi;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
 using Tomada.Primitives;
@@ -93,13 +95,54 @@ public sealed class DataLossTests : IAsyncDisposable
         CpoSession running = await _world.ChargeAsync(Payer.Member, 2, ends: false);
         DiskCopy backup = _world.Network.BackUp(CpoId);
         await Node.Cpo.Reports.ReportAsync(
-            running.Report with { Reason = DeviceApi.SessionEndReason.Driver });
+            running.Report with { Reason = SessionEndReason.Driver });
         await _world.PassAsync(TimeSpan.FromMinutes(2));
 
         await _world.RestoreAsync(backup, isComplete: false);
         await _world.PassAsync(TimeSpan.FromMinutes(2));
 
         await AssertBookedOnceAsync([new(Payer.Member, 2, running.Start, running.Voucher!.Leg)]);
+    }
+
+    [Theory]
+    [InlineData((int)Payer.OwnDriver, 2)]
+    [InlineData((int)Payer.OwnDriver, 0)]
+    [InlineData((int)Payer.Guest, 2)]
+    [InlineData((int)Payer.Partner, 2)]
+    [InlineData((int)Payer.Member, 2)]
+    public async Task A_session_whose_stop_was_lost_is_listed_for_review(int payer, int kwh)
+    {
+        await _world.OpenAsync();
+        CpoSession running = await _world.ChargeAsync((Payer)payer, kwh, ends: false);
+        await _world.RestoreAsync(_world.Network.BackUp(CpoId), isComplete: false);
+
+        // The restored gateway finds the connector free, and ends at the last reading that it has.
+        await Node.Cpo.Reports.ReportAsync(
+            running.Report with { Reason = SessionEndReason.Fault, Gateway = true });
+        await _world.PassAsync(TimeSpan.FromMinutes(2));
+
+        Assert.Contains("lost data", Node.Cpo.Store.Find(running.Id)!.Review);
+        ReviewResult whole = await Node.Cpo.Review.BillAsync(running.Id, 5_000, _world.Now, null);
+        Assert.Equal((null, false), (whole.Why, whole.Session.NeedsReview));
+    }
+
+    [Fact]
+    public async Task A_fault_after_a_restore_needs_no_review()
+    {
+        await _world.OpenAsync();
+        CpoSession running = await _world.ChargeAsync(Payer.OwnDriver, 2, ends: false);
+        await _world.RestoreAsync(_world.Network.BackUp(CpoId), isComplete: false);
+
+        await Node.Cpo.Reports.ReportAsync(running.Report with
+        {
+            Readings = [new(_world.Now, 3_000)],
+            Reason = SessionEndReason.Fault,
+            Gateway = true,
+        });
+        await _world.PassAsync(TimeSpan.FromMinutes(2));
+
+        CpoSession ended = Node.Cpo.Store.Find(running.Id)!;
+        Assert.Equal((CpoState.Recorded, null), (ended.State, ended.Review));
     }
 
     [Fact]
@@ -111,7 +154,7 @@ public sealed class DataLossTests : IAsyncDisposable
         await _world.RestoreAsync(_world.Network.BackUp(CpoId), isComplete: true);
 
         await Node.Cpo.Reports.ReportAsync(
-            running.Report with { Reason = DeviceApi.SessionEndReason.Driver });
+            running.Report with { Reason = SessionEndReason.Driver });
         await _world.PassAsync(TimeSpan.FromMinutes(2));
 
         Assert.Equal(HoldCode.MayBeInvoiced, Node.Cpo.Store.Find(running.Id)!.MainCause);

@@ -50,7 +50,8 @@ internal sealed class CpoService
             new HolderFinder(ledger, calls));
         StandingCovers covers = new(ledger, Store, _book, pricing, checks);
         Cards = new CardAuthorizer(ledger, calls, cards, wall, Store, pricing, checks, covers);
-        Reports = new ReportIntake(ledger, wall, Store, _book, pricing);
+        Reports = new ReportIntake(
+            ledger, wall, Store, _book, pricing, database.Gaps.All.Max(x => (long?)x.UntilMs));
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs, _billing);
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
         Fees = new FeeJudge(database, ledger, wall, options);

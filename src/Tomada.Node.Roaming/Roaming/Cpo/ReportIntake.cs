@@ -11,13 +11,14 @@ namespace Tomada.Node.Roaming.Cpo;
 /// </summary>
 internal sealed class ReportIntake(
     HandlerLedger ledger, TimeProvider wall, CpoStore store, SessionBook book,
-    SessionPricing pricing)
+    SessionPricing pricing, long? gapUntilMs)
 {
     /// <summary>Stores a report. Returns null if too many sessions are open.</summary>
     public async Task<ReportReply?> ReportAsync(ReportRequest report)
     {
         bool willRepeat = report.WillRepeat == true;
         report = Bounded(report with { WillRepeat = null });
+        report = LostStop.AddDoubt(ledger.State(), report, gapUntilMs);
         Digest id = CpoSession.IdOf(report.Evse, report.Session.ToString());
         CpoSession? stored = await book.UpdateAsync(id, known => known is null
             ? Create(id, report)
