@@ -47,7 +47,9 @@ public readonly record struct JournalSum(
     {
         JournalSum one =
             new(SumKind.Sessions, charge.StartedAt.UnixMs / SlotMs, role, charge.Type, "", 1);
-        if (charge.IsSession)
+
+        // A duplicate is written off without energy.
+        if (charge is { IsSession: true } and not { Status: ChargeState.WrittenOff, EnergyWh: 0 })
         {
             yield return one;
             yield return one with { Kind = SumKind.EnergyWh, Value = charge.EnergyWh };

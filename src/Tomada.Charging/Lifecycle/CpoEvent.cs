@@ -102,7 +102,9 @@ public abstract record CpoEvent
     public sealed record StaffBilled(bool IsOffLedger) : CpoEvent;
 
     /// <summary>Staff wrote it off.</summary>
-    public sealed record StaffWroteOff(bool HasLiveCdr) : CpoEvent;
+    /// <param name="HasLiveCdr">Whether it has a CDR that must be revoked.</param>
+    /// <param name="IsDuplicate">Whether another session or CDR bills its time at the EVSE.</param>
+    public sealed record StaffWroteOff(bool HasLiveCdr, bool IsDuplicate = false) : CpoEvent;
 
     /// <summary>Staff took it off the review list.</summary>
     public sealed record StaffDismissed(Cdr? LiveCdr) : CpoEvent;

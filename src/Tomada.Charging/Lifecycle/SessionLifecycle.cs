@@ -108,7 +108,8 @@ public static class SessionLifecycle
             Correct(session with { Decided = null, CertainCost = null }, attempt),
         LateNews(var causes) => Notify(WithoutRequest(session), causes),
         StaffBilled(var isOffLedger) => Decide(session, Payable(isOffLedger)),
-        StaffWroteOff(var isLive) => Decide(session, Voided(isLive)),
+        StaffWroteOff(var isLive, var isDuplicate) =>
+            Decide(isDuplicate ? AsDuplicate(session) : session, Voided(isLive)),
         StaffDismissed({ } cdr) when session.State == CpoState.Held => KeepCdr(session, cdr),
         StaffDismissed => Enter(session, session.State),
         PaymentRequested(var request, var overlap) => Request(session, request, overlap),
@@ -183,6 +184,10 @@ public static class SessionLifecycle
 
     private static CpoState Voided(bool hasLiveCdr) =>
         hasLiveCdr ? CpoState.Revoking : CpoState.WrittenOff;
+
+    /// <summary>Another record has its energy, which must count only once.</summary>
+    private static CpoSession AsDuplicate(CpoSession session) =>
+        session with { Decided = session.Total with { EnergyWh = 0 } };
 
     private static CpoSession Convert(CpoSession session)
     {

@@ -60,7 +60,8 @@ internal static class SessionTotals
         IEnumerable<SessionRowAnswer> own =
             by["own"].Concat(by["out"]).Where(each => each.Kind != "PENALTY");
         return new SessionTotalsAnswer(
-            sum.Sessions + rows.Count(each => each.Kind is "RESERVED" or "AD_HOC"),
+            sum.Sessions + rows.Count(each => each is { Kind: "RESERVED" or "AD_HOC" }
+                and not { State: "WRITTEN_OFF", EnergyWh: 0 }),
             sum.EnergyWh + rows.Sum(each => each.EnergyWh),
             sum.Estimates + rows.Length - priced.Length,
             sum.PlansMissing + rows.Count(each => each.PlanMissing),

@@ -304,7 +304,8 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
     private async Task WriteOffAsync(CpoSession held)
     {
         Assert.Null((await _world.Cpo.Review.WriteOffAsync(held.Id, null)).Why);
-        await _world.WaitForAsync(held.Total.EnergyWh, CpoState.WrittenOff);
+        await _world.Time.RunUntilAsync(
+            () => _world.Cpo.Store.Find(held.Id) is { State: CpoState.WrittenOff, Next: null });
     }
 
     private async Task<string?> ReviewOfAsync(CpoSession session)

@@ -105,6 +105,28 @@ public sealed class DataLossTests : IAsyncDisposable
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_lost_sale_that_is_reported_again_and_written_off_counts_once(bool hasCdr)
+    {
+        await _world.OpenAsync();
+        DiskCopy backup = _world.Network.BackUp(CpoId);
+        CpoSession lost = await _world.ChargeAsync(Payer.Member, 2, ends: hasCdr);
+        await _world.PassAsync(TimeSpan.FromMinutes(2));
+        await _world.RestoreAsync(backup, isComplete: false);
+
+        // Without a CDR, this report replaces the session that the eMSP has listed.
+        await Node.Cpo.Reports.ReportAsync(lost.Report with { Reason = SessionEndReason.Driver });
+        await _world.PassAsync(TimeSpan.FromMinutes(2));
+        Assert.Null((await Node.Cpo.Review.WriteOffAsync(lost.Id, null)).Why);
+        await _world.PassAsync(TimeSpan.FromMinutes(2));
+
+        Assert.All(
+            await _world.SumAsync(CpoId, new()),
+            each => Assert.Equal((1, 2_000), (each.Sessions, each.EnergyWh)));
+    }
+
+    [Theory]
     [InlineData((int)Payer.OwnDriver, 2)]
     [InlineData((int)Payer.OwnDriver, 0)]
     [InlineData((int)Payer.Guest, 2)]

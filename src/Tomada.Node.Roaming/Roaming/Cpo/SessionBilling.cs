@@ -115,6 +115,13 @@ internal sealed class SessionBilling(
     public CpoSession HoldIfOverlapping(CpoSession session) => session.Apply(
         new CpoEvent.TimesKnown(book.NeighborsOf(session, ledger.State().Clock.Factor)));
 
+    /// <summary>Returns whether another session or CDR bills a session's time at its EVSE.
+    /// Only final times can show that.</summary>
+    public bool IsDuplicate(CpoSession session) =>
+        session is { Report.Reason: not null, Backend: null or { Stage: >= BackendStage.Final } }
+        && (EndPolicy.WhyOverlaps(session, ReadFacts(session).Neighbors) is not null
+            || _earlier.Find(ledger.StateWith(session.LedgerId), session) is not null);
+
     /// <summary>Gathers the present facts, with which a hold is evaluated again.</summary>
     public CpoEvent.FactsChanged ReadFacts(CpoSession session)
     {

@@ -174,7 +174,8 @@ internal sealed class SessionReview(
                 rejected = WhyExpired(session) ?? WhyUnpaid(state, session);
             }
 
-            return rejected ?? new(session.Apply(new CpoEvent.StaffWroteOff(isLive)), null);
+            CpoEvent decision = new CpoEvent.StaffWroteOff(isLive, billing.IsDuplicate(session));
+            return rejected ?? new(session.Apply(decision), null);
         });
 
     /// <summary>Takes a session off the review list, and leaves its CDR as it is.</summary>
