@@ -123,8 +123,8 @@ public sealed record CpoSessionPageAnswer(
 /// and for a request to this company itself, because their plan is applied later.</param>
 public sealed record BillPreviewAnswer(Money Cost, Money Amount, OwedAnswer? Owed = null);
 
-/// <summary>Bills a session, or corrects its CDR. Without any value, the session is billed as it
-/// was reported. Otherwise an omitted value keeps its earlier correction.</summary>
+/// <summary>Bills a session, or corrects its CDR. Without any value or note, the session is billed
+/// as it was reported. Otherwise an omitted value keeps its earlier correction.</summary>
 /// <param name="EnergyWh">The energy, in Wh. Default: the reported energy.</param>
 /// <param name="End">The end, in ledger time. Default: the time of the last reading.</param>
 /// <param name="Note">The reason, for this company's records. At most 500 characters.</param>

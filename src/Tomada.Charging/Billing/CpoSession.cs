@@ -150,6 +150,10 @@ public sealed record CpoSession(
         ? HoldCode.CdrAfterBilling
         : Causes.FirstOrDefault()?.Code;
 
+    /// <summary>Whether its station or backend has sent news since staff decided.</summary>
+    public bool HasLateNews =>
+        Causes.Any(each => each.Code is >= HoldCode.LateReport and <= HoldCode.OverlapCredited);
+
     /// <summary>The causes in English, only for display.</summary>
     public string? Review => NeedsReview ? HoldSentences.Render(Causes) : null;
 

@@ -207,7 +207,8 @@ internal sealed class CpoSessionEndpoints(
 
         CpoSession billed = Require(
             cpo.Review.Preview(
-                Find(context), request.EnergyWh, request.End, ChangesOf(request), CauseOf(context)),
+                Find(context), request.EnergyWh, request.End, ChangesOf(request), CauseOf(context),
+                request.Note),
             "bill");
         return new(
             billed.Cost!.Value, billed.Request?.Amount ?? billed.CappedCost!.Value,

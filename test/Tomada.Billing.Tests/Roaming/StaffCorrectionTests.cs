@@ -33,6 +33,38 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_note_alone_keeps_an_earlier_correction()
+    {
+        CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());
+        Assert.Null(await BillAsync(billed, new(Amount: Brl(750)), energyWh: 9_000));
+
+        Assert.Contains("already billed", await BillAsync(billed, new(), note: "goodwill"));
+        Assert.Equal([750], _world.Billed);
+
+        await _world.Cpo.Review.WriteOffAsync(billed.Id, null);
+        await _world.FindAsync(billed.Id);
+        Assert.Null(await BillAsync(billed, new(), note: "written off by mistake"));
+        Assert.Equal([750], _world.Billed);
+    }
+
+    [Fact]
+    public async Task A_note_alone_bills_a_report_that_came_after_the_decision()
+    {
+        ReportRequest report = await _world.ChargeAsync();
+        CpoSession silent = await _world.SendAsync(report with
+        {
+            Readings = [new(report.StartedAt.Plus(s_hour / 6), 3_000)],
+            Reason = null,
+        });
+        await _world.Cpo.Review.StopAsync(silent.Id, null);
+        Assert.Null(await BillAsync(silent, new()));
+        Assert.Equal(HoldCode.LateReport, (await _world.SendAsync(report)).MainCause);
+
+        Assert.Null(await BillAsync(silent, new(), note: "the station is back"));
+        Assert.Equal([2_000], _world.Billed);
+    }
+
+    [Fact]
     public async Task Only_a_higher_amount_bills_time_that_was_not_certain()
     {
         _world.Publish(new OcpiPrice(PriceDimension.Time, 6_000_000, null, 1));
@@ -282,10 +314,11 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
     private static Money Brl(long centavos) => new(centavos, Currency.Brl);
 
     private async Task<string?> BillAsync(
-        CpoSession session, BillChanges changes, long? energyWh = null, Timestamp? end = null)
+        CpoSession session, BillChanges changes, long? energyWh = null, Timestamp? end = null,
+        string? note = null)
     {
         ReviewResult result =
-            await _world.Cpo.Review.BillAsync(session.Id, energyWh, end, null, changes);
+            await _world.Cpo.Review.BillAsync(session.Id, energyWh, end, note, changes);
         await _world.FindAsync(session.Id);
         return result.Why;
     }

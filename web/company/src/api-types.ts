@@ -4316,7 +4316,7 @@ export interface components {
             /** @description What the payer is then billed, if this node can tell. */
             owed: null | components["schemas"]["Owed"];
         };
-        /** @description Bills a session, or corrects its CDR. Without any value, the session is billed as it was reported. Otherwise an omitted value keeps its earlier correction. */
+        /** @description Bills a session, or corrects its CDR. Without any value or note, the session is billed as it was reported. Otherwise an omitted value keeps its earlier correction. */
         BillSessionRequest: {
             /**
              * Format: int64

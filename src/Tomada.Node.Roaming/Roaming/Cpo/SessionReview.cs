@@ -116,11 +116,12 @@ internal sealed class SessionReview(
     public Task<ReviewResult> BillAsync(
         Digest id, long? energyWh, Timestamp? end, string? note, BillChanges? changes = null,
         HoldCode? cause = null) =>
-        DecideAsync(id, note, cause, session => Preview(session, energyWh, end, changes, cause));
+        DecideAsync(id, note, cause, now => Preview(now, energyWh, end, changes, cause, note));
 
     /// <summary>Returns the result of <see cref="BillAsync"/>, and stores nothing.</summary>
     public ReviewResult Preview(
-        CpoSession session, long? energyWh, Timestamp? end, BillChanges? changes, HoldCode? cause)
+        CpoSession session, long? energyWh, Timestamp? end, BillChanges? changes, HoldCode? cause,
+        string? note = null)
     {
         changes ??= new();
         if ((WhyNotNow(session, cause) ?? WhyUnchangeable(session)) is { } rejected)
@@ -130,7 +131,9 @@ internal sealed class SessionReview(
 
         if (cause is null)
         {
-            return Bill(session, energyWh, end, changes);
+            // A note keeps earlier corrections like any value, unless it accepts a newer report.
+            bool keeps = note is not null && session is { Corrected: not null, HasLateNews: false };
+            return Bill(session, energyWh, end ?? (keeps ? session.Total.At : null), changes);
         }
 
         if (session.Decided is not null || session.State == CpoState.WrittenOff)
