@@ -20,7 +20,7 @@ internal static class SessionCsv
             row.Kind, row.Id, row.State, row.Emsp, row.Cpo, row.Driver, row.DriverName, row.Card,
             row.Location, row.Evse, row.StartedAt, row.State == "CHARGING" ? null : row.At,
             row.EnergyWh, row.Amount, row.OriginalAmount, row.Amount?.Currency, row.Period,
-            row.PlanMissing ? "?" : row.Retail?.Plan, retail?.Net, retail?.Tax, total,
+            row.PlanMissing ? "?" : row.Retail?.Plan, retail?.Net, total - retail?.Net, total,
             retail?.Margin);
     }
 }

@@ -19,12 +19,12 @@ internal sealed class SessionDescriber(SessionSources sources)
         row.ReverseChargedTax is { } tax ? row.Amount - tax : row.Amount;
 
     /// <summary>
-    /// Returns the price with tax of a session that the company bills itself. That is nothing while
-    /// the amount is an estimate, because the CPO may never bill it, or may bill another payer.
+    /// Returns what is owed for a session that the company bills itself. That is nothing while the
+    /// amount is an estimate, because the CPO may never bill it, or may bill another payer.
     /// </summary>
     public static Money? RetailTotalOf(SessionRowAnswer row, CompanyId self) =>
         row.Emsp == self.Value && row is { Kind: not "PENALTY", State: not ("CHARGING" or "ENDED") }
-            ? row.Retail?.Total ?? (row.Billed is null ? null : row.Amount)
+            ? row.Billed
             : null;
 
     /// <summary>Returns a trip's sessions, and its fees that have an amount.</summary>
