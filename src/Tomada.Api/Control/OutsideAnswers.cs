@@ -50,7 +50,8 @@ public sealed record OutsidePaymentAnswer(
 
 /// <summary>Changes eMSPs of one roaming partner. What is left out stays as it is.</summary>
 /// <param name="Connection">The connection's name.</param>
-/// <param name="Parties">Parties such as `FR-ABC`. A hub's unknown ones are added.</param>
+/// <param name="Parties">Parties such as `FR-ABC`. A hub's unknown ones are added. With a tax
+/// treatment, that needs `enabled`.</param>
 /// <param name="Enabled">Whether their drivers may charge.</param>
 /// <param name="Plan">Behind a hub, the name of their own plan; "" for that of the connection.
 /// </param>

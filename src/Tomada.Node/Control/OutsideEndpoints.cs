@@ -148,7 +148,8 @@ internal sealed class OutsideEndpoints(
         ControlProblemException? problem = null;
         await emsp.Outside.WriteAsync(rows =>
         {
-            problem = RejectPlan(rows.Plans, to, request.Plan) ?? RejectTooMany(rows, to, ids);
+            problem = RejectPlan(rows.Plans, to, request.Plan) ?? RejectTooMany(rows, to, ids)
+                ?? RejectMistyped(rows, to, ids, request);
             Array.ForEach(problem is null ? ids : [], id => Change(rows, to, id, request));
         });
         if (problem is not null)
@@ -176,6 +177,19 @@ internal sealed class OutsideEndpoints(
             ? ControlProblem.Unprocessable(
                 $"A hub can have at most {OutsideLimits.PartiesMax} parties.",
                 $"Um hub pode ter no máximo {OutsideLimits.PartiesMax} empresas.")
+            : null;
+
+    /// <summary>A hub accepts any party ID. If a tax treatment alone added a mistyped one, the
+    /// intended eMSP would keep the wrong tax.</summary>
+    private static ControlProblemException? RejectMistyped(
+        SessionRows rows, OcpiConnection to, CompanyId[] ids, SetOutsidePartiesRequest request) =>
+        to.HubParty is not null
+        && request is { Enabled: null } and not { ReverseCharge: null, CorrectMonth: null }
+        && Array.FindAll(ids, id => rows.Parties.Find(to.Name, id) is null) is [var unknown, ..]
+            ? ControlProblem.NotFound(
+                $"The hub '{to.Name}' has no eMSP {OcpiParty.Of(unknown)}. Check the party ID, or "
+                    + "first add the eMSP on the connection's page in the staff app.",
+                $"O hub não tem a empresa {OcpiParty.Of(unknown)}. Confira o ID ou adicione-a.")
             : null;
 
     private ControlProblemException? RejectPlan(PlanRows rows, OcpiConnection to, string? name)

@@ -9051,7 +9051,7 @@ export interface components {
         SetOutsidePartiesRequest: {
             /** @description The connection's name. */
             connection: string;
-            /** @description Parties such as `FR-ABC`. A hub's unknown ones are added. */
+            /** @description Parties such as `FR-ABC`. A hub's unknown ones are added. With a tax treatment, that needs `enabled`. */
             parties: string[];
             /** @description Whether their drivers may charge. */
             enabled?: boolean;

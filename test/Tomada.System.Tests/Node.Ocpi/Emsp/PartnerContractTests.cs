@@ -121,6 +121,22 @@ public sealed class PartnerContractTests : IAsyncDisposable
         await WaitForBothAsync(22 + 33 + 26);
     }
 
+    [Fact]
+    public async Task A_tax_treatment_for_an_unknown_party_is_rejected()
+    {
+        await StartAsync();
+
+        Ended mistyped = await InProcessCommand.RunAsync(
+            [
+                "ocpi", "tax", _hub.Name, "FR-ABD", "--treatment", "reverse-charge", "--data",
+                Own.DataDirectory,
+            ],
+            Stop);
+
+        Assert.NotEqual(0, mistyped.ExitCode);
+        Assert.Equal(["fr-abc"], Own.Emsp.Outside.List().Select(each => each.Id.Value));
+    }
+
     [Theory]
     [InlineData("nl-two", false, true)]
     [InlineData("de-one", false, false)]
