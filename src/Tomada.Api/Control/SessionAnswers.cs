@@ -32,6 +32,7 @@ namespace Tomada.Api.Control;
 /// <param name="Doubt">What is uncertain about its energy or time, even if it is billed.</param>
 /// <param name="Owed">Its real payer and that payer's price. Absent in lists, without a payer, and
 /// once the ledger has its CDR.</param>
+/// <param name="Partner">The roaming partner that pays. `home` is then this company.</param>
 public sealed record CpoSessionAnswer(
     string Id,
     string State,
@@ -56,7 +57,8 @@ public sealed record CpoSessionAnswer(
     SessionHoldAnswer? Hold = null,
     Money? TariffCost = null,
     string? Doubt = null,
-    OwedAnswer? Owed = null);
+    OwedAnswer? Owed = null,
+    string? Partner = null);
 
 /// <summary>What the real payer of a session is billed, under its plan.</summary>
 /// <param name="Payer">A member, a roaming partner, the ID of an own driver, or `ocpi:NAME` for the

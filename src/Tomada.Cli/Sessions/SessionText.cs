@@ -167,7 +167,7 @@ internal static class SessionText
             each.Review, each.Note, each.Remaining)));
 
     private static string PayerOf(CpoSessionAnswer session) =>
-        session.Home ?? (session.Free ? "free" : "none");
+        session.Partner ?? session.Home ?? (session.Free ? "free" : "none");
 
     private static string Kwh(long energyWh) =>
         string.Create(CultureInfo.InvariantCulture, $"{energyWh / 1_000m:0.0##}");

@@ -304,7 +304,10 @@ internal sealed class CpoSessionEndpoints(
             .FindRemaining(session),
         session.NeedsReview ? HoldOf(session) : null,
         cpo.Review.FindTariffCost(session),
-        session.Report.Doubt?.Why ?? session.Report.TimeDoubt);
+        session.Report.Doubt?.Why ?? session.Report.TimeDoubt,
+        Partner: session.Home == config.Company && session.Voucher is { } voucher
+            ? emsp.Current?.Find(voucher.Leg)?.Backend?.Payer?.Value
+            : null);
 
     private SessionHoldAnswer HoldOf(CpoSession session) => new(
         [

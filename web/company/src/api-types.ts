@@ -4956,6 +4956,8 @@ export interface components {
             doubt: null | string;
             /** @description Its real payer and that payer's price. Absent in lists, without a payer, and once the ledger has its CDR. */
             owed: null | components["schemas"]["Owed"];
+            /** @description The roaming partner that pays. `home` is then this company. */
+            partner: null | string;
         };
         /** @description A page of sessions at this company's EVSEs. */
         CpoSessionPage: {

@@ -137,6 +137,18 @@ public sealed class PartnerContractTests : IAsyncDisposable
         Assert.Equal(["fr-abc"], Own.Emsp.Outside.List().Select(each => each.Id.Value));
     }
 
+    [Fact]
+    public async Task The_list_of_sessions_names_the_partner_as_their_eMSP()
+    {
+        await StartAsync();
+        await ChargeAsync(100, owed: 22);
+
+        Ended list =
+            await InProcessCommand.RunAsync(["session", "list", "--data", Own.DataDirectory], Stop);
+
+        Assert.Contains(" fr-abc ", list.Output);
+    }
+
     [Theory]
     [InlineData("nl-two", false, true)]
     [InlineData("de-one", false, false)]

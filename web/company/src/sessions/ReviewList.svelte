@@ -41,7 +41,7 @@
     { key: 'deadline', label: $t('review.by'), sortBy: deadlineMs },
   ]);
   const searchText = $derived((row: CpoSession) =>
-    [row.id, row.evse, $named(row.home ?? ''), codesOf(row), row.review].join(' '));
+    [row.id, row.evse, $named(row.partner ?? row.home ?? ''), codesOf(row), row.review].join(' '));
 </script>
 
 <Loaded from={held}>
@@ -71,7 +71,7 @@
         {#snippet cell(row, key)}
           {#if key === 'start'}
             <a href={sessionLink(row.id)}>{$when(row.startedAt, 'minute')}</a>
-            <small>{row.id.slice(0, 8)} · {visible(shortId(row.evse))}{row.home ? ` · ${$named(row.home)}` : ''}</small>
+            <small>{row.id.slice(0, 8)} · {visible(shortId(row.evse))}{row.home ? ` · ${$named(row.partner ?? row.home)}` : ''}</small>
           {:else if key === 'cause'}
             <Causes causes={row.hold?.causes ?? []} />
           {:else if key === 'amount'}
