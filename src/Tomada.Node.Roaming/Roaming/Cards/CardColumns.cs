@@ -94,6 +94,14 @@ internal sealed partial class CardColumns
                     $"Column {i + 1} has a value but no header. Put quotes around a value that "
                     + "contains the delimiter, or format the card IDs as text.");
             }
+
+            // Reading a failed lookup as empty would choose a default, such as "not blocked".
+            if (_indexes.ContainsValue(i) && CsvText.FormulaError().IsMatch(row[i].Trim()))
+            {
+                throw new FormatException(
+                    $"The formula in column '{_header[i]}' has failed. Correct it, enter the "
+                    + "value, or empty the cell.");
+            }
         }
 
         AddCardRequest card = new(

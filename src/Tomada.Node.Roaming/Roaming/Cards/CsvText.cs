@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using System.Text.Unicode;
 using CsvHelper;
 using CsvHelper.Configuration;
@@ -13,7 +14,7 @@ namespace Tomada.Node.Roaming.Cards;
 /// ends with a line feed. An .xlsx file is read as CSV too. A file that cannot be read throws
 /// <see cref="ControlProblemException"/>.
 /// </summary>
-internal sealed class CsvText : TextReader
+internal sealed partial class CsvText : TextReader
 {
     private static readonly string[] s_delimiters = [",", ";", "\t", "|"];
 
@@ -68,9 +69,14 @@ internal sealed class CsvText : TextReader
         ['=', '"', .. var text, '"'] => text,
         ['\'', .. var text, '\''] => text,
         ['\'', .. var text] => text,
-        "NULL" or "null" or "N/A" or "n/a" or "#N/A" or "\\N" or "-" => "",
+        "NULL" or "null" or "N/A" or "n/a" or "\\N" or "-" => "",
         _ => value,
     };
+
+    /// <summary>Matches the value of a cell whose formula has failed.</summary>
+    [GeneratedRegex(
+        "^#(N/[AD]|NV|(REF|DIV/?0|N[UÚ]M|NUL[LO]|N[AO]ME|VALUE|VALOR|SPILL|CALC|ERROR)[!?])$")]
+    public static partial Regex FormulaError();
 
     /// <summary>Creates a parser for the lines that are not consumed yet.</summary>
     public CsvParser Parse(string delimiter) => new(

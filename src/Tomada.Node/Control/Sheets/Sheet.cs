@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using CsvHelper;
 using Tomada.Node.Common;
 using Tomada.Node.Imports;
@@ -7,7 +6,7 @@ using Tomada.Node.Roaming.Cards;
 namespace Tomada.Node.Control.Sheets;
 
 /// <summary>A spreadsheet of stations or of drivers. Its header decides which it is.</summary>
-internal sealed partial class Sheet
+internal sealed class Sheet
 {
     private static readonly Dictionary<string, SheetColumn> s_stations =
         SheetColumn.ByKey(StationColumns.All);
@@ -59,12 +58,8 @@ internal sealed partial class Sheet
     private static SheetColumn? ColumnOf(string heading, bool hasStations) =>
         (hasStations ? s_stations : s_drivers).GetValueOrDefault(SheetColumn.KeyOf(heading));
 
-    private static string Clean(string value) => FormulaError().IsMatch(value)
-        ? value
-        : CsvText.Unwrap(value.Trim()).Replace('\u00A0', ' ').Replace('\t', ' ');
-
-    [GeneratedRegex(@"^#(N/[AD]|NV|(REF|DIV/?0|N[UÚ]M|NUL[LO]|N[AO]ME|VALUE|VALOR)[!?])$")]
-    private static partial Regex FormulaError();
+    private static string Clean(string value) =>
+        CsvText.Unwrap(value.Trim()).Replace('\u00A0', ' ').Replace('\t', ' ');
 
     /// <summary>A title may look like a header with one column, so the fullest one is taken.
     /// </summary>
@@ -197,8 +192,8 @@ internal sealed partial class Sheet
         Rows.Add(row);
 
         // Reading a failed lookup as empty would choose a default, such as "not blocked".
-        if (_indexes.Keys.Select(x => row[x]).FirstOrDefault(x => FormulaError().IsMatch(x.Value))
-            is { } failed)
+        if (_indexes.Keys.Select(each => row[each])
+            .FirstOrDefault(each => CsvText.FormulaError().IsMatch(each.Value)) is { } failed)
         {
             Problems.Add(failed.Invalid(
                 "This cell's formula has failed. Correct it, enter the value, or empty the cell.",

@@ -60,6 +60,10 @@ public sealed class CardImportTests : IAsyncDisposable
     [InlineData("id,active\nCAFE01,x", "Line 2: The value of 'valid' is invalid")]
     [InlineData("id,active\nCAFE01,\nCAFE02,✓", "Line 3: The column 'valid' has check marks")]
     [InlineData("id,whitelist\nCAFE01,✗", "Line 2: The whitelist is invalid")]
+    [InlineData("id,blocked\nCAFE01,#N/A", "Line 2: The formula in column 'blocked' has failed")]
+    [InlineData("id,Validade\nCAFE01, #N/D", "Line 2: The formula in column 'Validade'")]
+    [InlineData("id,label\nCAFE01,#REF!", "Line 2: The formula in column 'label'")]
+    [InlineData("id,label\nCAFE01,#ERROR!", "Line 2: The formula in column 'label'")]
     [InlineData("id\n", "The file has no cards")]
     public void An_invalid_file_adds_nothing_and_its_error_has_no_ID(string csv, string error)
     {
