@@ -32,6 +32,7 @@ internal sealed partial class DataCheckFeature(
     {
         bool hasCopy = settings.Config is { Standby: not null } or { Backup.ShipTo: not null };
         DateTimeOffset now = settings.Clock.GetUtcNow();
+        RequireOwnNetwork();
 
         // Only the operator may give up a malformed file, through 'tomada recover'.
         foreach (LostFile each in
@@ -136,6 +137,22 @@ internal sealed partial class DataCheckFeature(
         StaffRestore.Suspend(store.DataDirectory);
         store.Holds.Reload();
         store.Gaps.Reload();
+    }
+
+    /// <summary>Without its ledger, a sole founder would create a second network at once. This
+    /// comes before the check accepts the file, so that every start finds the loss.</summary>
+    private void RequireOwnNetwork()
+    {
+        string path = Path.Combine(store.DataDirectory, StoreFile.Name);
+        if (settings.Config.Network.Founders == 1 && store.ReadMeta(MetaRecord.GenesisKey) is null
+            && store.Read(db => Revision.IsReplaced(path, db)))
+        {
+            throw new DataDirectoryException(
+                $"{path} was lost, so this node would create a new network. Run 'tomada recover' "
+                + "to restore it. Without a backup, set network.founders to 2 in tomada.json, and "
+                + "join your network again. If it had no other member, pass this directory to "
+                + "'tomada recover --use' to continue with a new network.");
+        }
     }
 
     /// <summary>The files of earlier releases have none. The node also works without them.

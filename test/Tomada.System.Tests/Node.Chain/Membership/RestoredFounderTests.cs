@@ -114,6 +114,26 @@ public sealed class RestoredFounderTests : IAsyncLifetime
             ChainRows.Read(Get<NodeStore>(node), 1)!.Value;
     }
 
+    [Fact]
+    public async Task It_creates_no_second_network_when_it_has_lost_its_database()
+    {
+        await _network.SettleAsync();
+        await _network.TickDuringAsync(_founder.StopAsync());
+        Array.ForEach(Directory.GetFiles(_founder.Data, $"{StoreFile.Name}*"), File.Delete);
+
+        // A service manager starts it again, and the first start has left an empty file.
+        for (int start = 0; start < 2; start++)
+        {
+            _founder.Launch();
+            await _network.TickDuringAsync(
+                Eventually.UntilAsync(() => _founder.HasExited || _founder.IsStarted));
+
+            DataDirectoryException refused =
+                await Assert.ThrowsAsync<DataDirectoryException>(_founder.StopAsync);
+            Assert.Contains("tomada recover", refused.Message, StringComparison.Ordinal);
+        }
+    }
+
     /// <summary>A block that was being decided at the stop takes a plan of its own.</summary>
     private async Task ResumeAsync(RecoveryClient node)
     {
