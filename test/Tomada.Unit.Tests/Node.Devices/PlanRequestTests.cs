@@ -74,6 +74,15 @@ public sealed class PlanRequestTests
     }
 
     [Fact]
+    public void An_unreserved_stop_needs_a_CPO_that_gives_the_eMSP_credit()
+    {
+        Submit(Offer(Availability.Available) with { Reservable = false });
+        Submit(new SetCreditLimit(LedgerWorld.A, Currency.Brl, 0));
+        Assert.Null(StopOf(Unreserved, World));
+        Assert.NotNull(StopOf(Unreserved, World with { Self = LedgerWorld.B }));
+    }
+
+    [Fact]
     public void An_unreserved_stop_keeps_clear_of_a_reservation_and_its_lead_time()
     {
         LegRequest other = LedgerWorld.Leg(s_evse, 4);
