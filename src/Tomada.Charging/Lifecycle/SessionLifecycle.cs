@@ -96,17 +96,20 @@ public static class SessionLifecycle
         CdrRecovered(var cdr, var isLive) => Recover(session, cdr, isLive),
         ListedByEmsp(var home) =>
             Hold(session with { Home = home }, [new(HoldCode.LostInRestore, home)]),
-        InvoiceInDoubt(var isOld) when isOld || session.State == CpoState.Recorded =>
+        InvoiceInDoubt { IsDecisionOld: true } =>
             Hold(WithoutRequest(session), [new(HoldCode.MayBeInvoiced)]),
+        InvoiceInDoubt when session.State == CpoState.Recorded =>
+            Hold(session, [new(HoldCode.MayBeInvoiced), .. session.Causes]),
         InvoiceInDoubt => Notify(session, session.Causes.Add(new(HoldCode.MayBeInvoiced))),
-        Superseded => Enter(session with { Decided = session.Total }, CpoState.WrittenOff),
+        Superseded => Enter(AsDuplicate(session), CpoState.WrittenOff),
         BackendVoided(var isLive) =>
             Enter(WithoutRequest(session) with { IsEndSent = false }, Voided(isLive)),
         BackendCorrected(var attempt) =>
             Correct(session with { Decided = null, CertainCost = null }, attempt),
         LateNews(var causes) => Notify(WithoutRequest(session), causes),
         StaffBilled(var isOffLedger) => Decide(session, Payable(isOffLedger)),
-        StaffWroteOff(var isLive) => Decide(session, Voided(isLive)),
+        StaffWroteOff(var isLive, var isDuplicate) =>
+            Decide(isDuplicate ? AsDuplicate(session) : session, Voided(isLive)),
         StaffDismissed({ } cdr) when session.State == CpoState.Held => KeepCdr(session, cdr),
         StaffDismissed => Enter(session, session.State),
         PaymentRequested(var request, var overlap) => Request(session, request, overlap),
@@ -181,6 +184,10 @@ public static class SessionLifecycle
 
     private static CpoState Voided(bool hasLiveCdr) =>
         hasLiveCdr ? CpoState.Revoking : CpoState.WrittenOff;
+
+    /// <summary>Another record has its energy, which must count only once.</summary>
+    private static CpoSession AsDuplicate(CpoSession session) =>
+        session with { Decided = session.Total with { EnergyWh = 0 } };
 
     private static CpoSession Convert(CpoSession session)
     {

@@ -207,7 +207,8 @@ internal sealed class CpoSessionEndpoints(
 
         CpoSession billed = Require(
             cpo.Review.Preview(
-                Find(context), request.EnergyWh, request.End, ChangesOf(request), CauseOf(context)),
+                Find(context), request.EnergyWh, request.End, ChangesOf(request), CauseOf(context),
+                request.Note),
             "bill");
         return new(
             billed.Cost!.Value, billed.Request?.Amount ?? billed.CappedCost!.Value,
@@ -303,7 +304,10 @@ internal sealed class CpoSessionEndpoints(
             .FindRemaining(session),
         session.NeedsReview ? HoldOf(session) : null,
         cpo.Review.FindTariffCost(session),
-        session.Report.Doubt?.Why ?? session.Report.TimeDoubt);
+        session.Report.Doubt?.Why ?? session.Report.TimeDoubt,
+        Partner: session.Home == config.Company && session.Voucher is { } voucher
+            ? emsp.Current?.Find(voucher.Leg)?.Backend?.Payer?.Value
+            : null);
 
     private SessionHoldAnswer HoldOf(CpoSession session) => new(
         [

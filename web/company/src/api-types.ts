@@ -4316,7 +4316,7 @@ export interface components {
             /** @description What the payer is then billed, if this node can tell. */
             owed: null | components["schemas"]["Owed"];
         };
-        /** @description Bills a session, or corrects its CDR. Without any value, the session is billed as it was reported. Otherwise an omitted value keeps its earlier correction. */
+        /** @description Bills a session, or corrects its CDR. Without any value or note, the session is billed as it was reported. Otherwise an omitted value keeps its earlier correction. */
         BillSessionRequest: {
             /**
              * Format: int64
@@ -4956,6 +4956,8 @@ export interface components {
             doubt: null | string;
             /** @description Its real payer and that payer's price. Absent in lists, without a payer, and once the ledger has its CDR. */
             owed: null | components["schemas"]["Owed"];
+            /** @description The roaming partner that pays. `home` is then this company. */
+            partner: null | string;
         };
         /** @description A page of sessions at this company's EVSEs. */
         CpoSessionPage: {
@@ -9051,7 +9053,7 @@ export interface components {
         SetOutsidePartiesRequest: {
             /** @description The connection's name. */
             connection: string;
-            /** @description Parties such as `FR-ABC`. A hub's unknown ones are added. */
+            /** @description Parties such as `FR-ABC`. A hub's unknown ones are added. With a tax treatment, that needs `enabled`. */
             parties: string[];
             /** @description Whether their drivers may charge. */
             enabled?: boolean;

@@ -121,6 +121,34 @@ public sealed class PartnerContractTests : IAsyncDisposable
         await WaitForBothAsync(22 + 33 + 26);
     }
 
+    [Fact]
+    public async Task A_tax_treatment_for_an_unknown_party_is_rejected()
+    {
+        await StartAsync();
+
+        Ended mistyped = await InProcessCommand.RunAsync(
+            [
+                "ocpi", "tax", _hub.Name, "FR-ABD", "--treatment", "reverse-charge", "--data",
+                Own.DataDirectory,
+            ],
+            Stop);
+
+        Assert.NotEqual(0, mistyped.ExitCode);
+        Assert.Equal(["fr-abc"], Own.Emsp.Outside.List().Select(each => each.Id.Value));
+    }
+
+    [Fact]
+    public async Task The_list_of_sessions_names_the_partner_as_their_eMSP()
+    {
+        await StartAsync();
+        await ChargeAsync(100, owed: 22);
+
+        Ended list =
+            await InProcessCommand.RunAsync(["session", "list", "--data", Own.DataDirectory], Stop);
+
+        Assert.Contains(" fr-abc ", list.Output);
+    }
+
     [Theory]
     [InlineData("nl-two", false, true)]
     [InlineData("de-one", false, false)]
