@@ -295,6 +295,21 @@ public sealed class DriverBillTests : IAsyncDisposable
         Assert.Equal(0, Sum(new() { Direction = "in" }).Sessions);
     }
 
+    [Fact]
+    public async Task A_session_that_can_never_be_priced_stays_in_the_warning_of_its_month()
+    {
+        List<LegId> unknown = [new(new TripId(Digest.Of([1])), 1)];
+        await _world.Service.Bills.WriteEachAsync(
+            unknown, (rows, leg) => rows.Mark(leg, _world.Now), Stop);
+
+        for (int tries = 0; tries < JournalLimits.BookingTriesMax + 2; tries++)
+        {
+            Assert.Equal(1, (await Bills.SumAsync(s_november, Stop)).Unpriced);
+            await _world.Service.Bills.WriteEachAsync(
+                unknown, (rows, leg) => rows.Wake(leg), Stop);
+        }
+    }
+
     private async Task ActAsync(Random random)
     {
         string driver = random.Next(2) == 0 ? "ana" : "bia";

@@ -10,6 +10,8 @@ namespace Tomada.Node.Roaming.Journal;
 /// <summary>Books what an own driver or a roaming partner owes for a marked leg.</summary>
 internal sealed class SaleBooking(HandlerLedger ledger, SessionSources sources)
 {
+    private static readonly TimeSpan s_never = TimeSpan.FromDays(365_000);
+
     private readonly ChargeFinder _finder = new(sources);
     private readonly ChargePricer _pricer = new(sources);
     private readonly JournalDays _days = new(sources.History.State);
@@ -144,13 +146,11 @@ internal sealed class SaleBooking(HandlerLedger ledger, SessionSources sources)
 
     private void Wait(BillRows rows, BillMark mark)
     {
-        if (mark.Tries >= JournalLimits.BookingTriesMax)
-        {
-            rows.Remove(mark);
-            return;
-        }
-
-        rows.Postpone(mark, ledger.Now().Plus(Retry.After(mark.Tries + 1)));
+        // The mark stays after the last try, so that the month's bills still warn of the session.
+        TimeSpan pause = mark.Tries < JournalLimits.BookingTriesMax
+            ? Retry.After(mark.Tries + 1)
+            : s_never;
+        rows.Postpone(mark, ledger.Now().Plus(pause));
     }
 
     private void BookDriver(BillRows rows, BillMark mark, JournalItem? found)
