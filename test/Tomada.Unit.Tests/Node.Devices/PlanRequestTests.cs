@@ -83,6 +83,41 @@ public sealed class PlanRequestTests
     }
 
     [Fact]
+    public void An_unreserved_stop_needs_limits_that_last_until_its_end()
+    {
+        Submit(Offer(Availability.Available) with { Reservable = false });
+        StopBody stop = StopOf(Unreserved, World)!;
+        Money half = stop.Price with { Amount = stop.Price.Amount / 2 };
+
+        Assert.Null(StopOf(Unreserved, World with { AdHocLimits = new(CostMax: [half]) }));
+        Assert.Null(StopOf(Unreserved, World with { AdHocLimits = new(stop.EnergyWh / 2) }));
+        Submit(new SetCreditLimit(LedgerWorld.A, Currency.Brl, half.Amount));
+        Assert.Null(StopOf(Unreserved, World));
+        Submit(new SetCreditLimit(LedgerWorld.A, Currency.Brl, stop.Price.Amount * 10));
+        Assert.NotNull(StopOf(Unreserved, World));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_unreserved_stop_needs_an_eMSP_that_pays_every_price_of_its_station(bool isOwn)
+    {
+        TariffId dear = TariffId.Parse($"{LedgerWorld.C}/dear");
+        Submit(new PutTariff(dear, new(
+            Currency.Brl, [new([new PriceComponent(TariffDimension.Energy, 9_000_000, 1)])])));
+        Submit(LedgerWorld.Plug(EvseId.Parse($"{LedgerWorld.C}/other")) with
+        {
+            StationKey = isOwn ? LedgerWorld.StationKey(s_evse) : new(Digest.Of([1])),
+            Tariff = dear,
+        });
+        Submit(Offer(Availability.Available) with { Reservable = false });
+
+        PlanWorld world = World with { AdHocLimits = new(KwhPriceMax: [new(500, Currency.Brl)]) };
+
+        Assert.Equal(isOwn, StopOf(Unreserved, world) is null);
+    }
+
+    [Fact]
     public void An_unreserved_stop_keeps_clear_of_a_reservation_and_its_lead_time()
     {
         LegRequest other = LedgerWorld.Leg(s_evse, 4);

@@ -49,7 +49,7 @@ public sealed record PlanWorld(
         // A plan asks for the same site hundreds of times.
         Dictionary<LocationId, ImmutableArray<TimeWindow>> closed = [];
         Dictionary<EvseId, List<TimeWindow>> busy = [];
-        Dictionary<(EvseId, TariffId?), bool> paid = [];
+        AdHocPayment? adHoc = AdHocLimits is null ? null : new(State, Now, Self, AdHocLimits);
         Estimates prices = new(State, Retail);
         return new PlannerView(
             evse => busy.GetValueOrDefault(evse) ?? (busy[evse] = Busy(evse, closed)), Price)
@@ -59,16 +59,11 @@ public sealed record PlanWorld(
             IsReservable = IsReservable,
             PriceAtPlug = (evse, plug, energyWh, charging) =>
                 PlannedPlug.Of(State, evse, plug).Tariff is var tariff
-                && (IsReservable(evse) || IsPaid(evse, tariff))
+                && (IsReservable(evse) || adHoc?.Covers(evse, tariff, charging, energyWh) != false)
                     ? prices.At(evse, charging, energyWh, tariff)
                     : null,
             PriceFloorPerKwh = evse => PriceFloorPerKwh(evse, prices),
         };
-
-        bool IsPaid(EvseId evse, TariffId? tariff) =>
-            paid.TryGetValue((evse, tariff), out bool known)
-                ? known
-                : paid[(evse, tariff)] = IsPaidAdHoc(evse, tariff);
     }
 
     /// <summary>Returns whether an EVSE rejects other drivers during a reservation.</summary>
@@ -99,22 +94,6 @@ public sealed record PlanWorld(
         status is EvseStatus.Charging or EvseStatus.Blocked;
 
     private bool IsReservable(EvseId evse) => State.Evses[evse].IsOffered(Now);
-
-    /// <summary>Returns whether the driver's eMSP would sign a voucher for a connector, and its CPO
-    /// would accept one. Without a reservation, the driver learns that only at the stop.</summary>
-    private bool IsPaidAdHoc(EvseId evse, TariffId? connector)
-    {
-        if (AdHocLimits is null)
-        {
-            return true;
-        }
-
-        TariffContent tariff = TariffContent.Find(
-            State, State.TariffHashes[connector ?? State.Evses[evse].Published.Tariff])!;
-        return AdHocLimits.LimitsIn(tariff.Currency).Check(tariff) is null
-            && SpendingLimits.CheckCredit(State, Self, evse.Company, tariff.Currency) is null
-            && Vouchers.CheckCredit(State, Self, evse.Company, new(1, tariff.Currency)) is null;
-    }
 
     private List<TimeWindow> Busy(
         EvseId evse, Dictionary<LocationId, ImmutableArray<TimeWindow>> closed)
