@@ -109,7 +109,7 @@ internal static class FeeSteps
     }
 
     /// <summary>Reports a backend's session at the reserved EVSE, as its CDR does.</summary>
-    public static async Task<List<BrokenLeg>> SendCdrAsync(CpoWorld world, Timestamp start)
+    public static async Task SendCdrAsync(CpoWorld world, Timestamp start)
     {
         ReportRequest report = CpoWorld.Ended(world.Begin(null)) with
         {
@@ -119,7 +119,7 @@ internal static class FeeSteps
         };
         CpoSession? session = await world.Cpo.BackendReports.ReportAsync(
             new(report, BackendStage.Final), new(WhyNobody: "no voucher", Home: CpoWorld.Home));
-        return await world.Cpo.Fees.ReviewAsync(session!);
+        await world.Cpo.Fees.ReviewAsync(session!);
     }
 
     public static async Task<string[]> ListNoticesAsync(CpoWorld world, TimeSpan after)

@@ -84,8 +84,7 @@ internal sealed class CdrBilling(
         }
 
         // A session names no eMSP if its reservation has left the ledger.
-        await NoShowFees.CreditAsync(
-            context, cpo.Fees, session with { Home = session.Home ?? charge.Home }, stored);
+        await cpo.Fees.ReviewAsync(session with { Home = session.Home ?? charge.Home });
         return null;
     }
 

@@ -14,6 +14,8 @@ namespace Tomada.Node.Roaming.Cpo;
 /// </summary>
 internal sealed class FeeCredits
 {
+    private const string OldEdition = "that needs edition 4 of the ledger rules";
+
     private readonly HandlerLedger _ledger;
     private readonly CpoStore _store;
     private readonly TimeProvider _wall;
@@ -53,10 +55,13 @@ internal sealed class FeeCredits
     private static HealthFinding Describe(Waiting waiting)
     {
         BrokenLeg fee = waiting.Fee;
+        string remedy = waiting.Why == OldEdition
+            ? $"Ask {fee.Home} to dispute {fee.Leg}, and then credit it."
+            : $"Run 'tomada company credit-cdr {fee.Leg} --to 0'.";
         return new(
             HealthCodes.RebateOpen, $"{fee.Leg}",
             $"{fee.Home} does not owe a no-show fee of {waiting.Owed}, but the node cannot credit "
-            + $"it: {waiting.Why.TrimEnd('.')}. Run 'tomada company credit-cdr {fee.Leg} --to 0'.")
+            + $"it: {waiting.Why.TrimEnd('.')}. {remedy}")
         {
             Duty = new("creditFee", $"sessions/{fee.Leg}", fee.Home, waiting.Owed),
         };
@@ -106,6 +111,11 @@ internal sealed class FeeCredits
         if (NoShowPolicy.CreateCredit(state, fee.Leg) is not { } credit)
         {
             return null;
+        }
+
+        if (!state.Edition.CorrectsCharges)
+        {
+            return OldEdition;
         }
 
         Submission end = (await _submitter.SubmitAsync($"credit {fee.Leg}", credit, ct)).End;

@@ -70,34 +70,21 @@ internal sealed class FeeJudge
     }
 
     /// <summary>Credits the fees that a late session disproves.</summary>
-    /// <returns>Those that the network's edition cannot credit.</returns>
-    public async Task<List<BrokenLeg>> ReviewAsync(CpoSession session)
+    public async Task ReviewAsync(CpoSession session)
     {
         if (!NoShowPolicy.MayBeLate(session))
         {
-            return [];
+            return;
         }
 
         HistoryView history = new(_ledger.State(), _database.History);
-        List<BrokenLeg> left = [];
         foreach (NoShowFee fee in _database.Read(x => FeeRows.ListNear(x, history.State, session)))
         {
-            if (FindNews(history, fee, [session]) is not { } reason || !IsOwed(fee))
-            {
-                continue;
-            }
-
-            if (history.State.Edition.CorrectsCharges)
+            if (FindNews(history, fee, [session]) is { } reason && IsOwed(fee))
             {
                 await SaveAsync(fee, isOpen: false, reason);
             }
-            else
-            {
-                left.Add(fee.Booked);
-            }
         }
-
-        return left;
     }
 
     private static List<(Trip Trip, Leg Leg)> ListLater(HistoryView history, NoShowFee fee) =>
@@ -164,8 +151,7 @@ internal sealed class FeeJudge
 
         if (!isOpen || stored.Watch is null)
         {
-            bool mayCredit = reason is not null && state.Edition.CorrectsCharges && IsOwed(fee);
-            await SaveAsync(fee, isOpen, mayCredit ? reason : null);
+            await SaveAsync(fee, isOpen, reason is not null && IsOwed(fee) ? reason : null);
         }
 
         return !isOpen;

@@ -108,7 +108,6 @@ internal sealed class BackendWorld : SceneWorld
         (await _backend.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
 
         await Eventually.UntilAsync(() => Service.Store.ListFees().Count == 1);
-        Assert.Empty(_bridge.Context.Problems.List(null, NoShowFees.Problem));
         Fail = _ => null;
         return await WaitForFeeAsync();
     }
@@ -134,8 +133,7 @@ internal sealed class BackendWorld : SceneWorld
         CpoSession session = (await Service.BackendReports.ReportAsync(
             new(report, BackendStage.Final), new(WhyNobody: "no voucher", Home: Emsp)))!;
 
-        await NoShowFees.CreditAsync(
-            _bridge.Context, Service.Fees, session, new(OcpiParty.Of(Cpo), true, "1", "cpo", []));
+        await Service.Fees.ReviewAsync(session);
         Assert.Single(Service.Store.ListFees());
         Receive(batch);
         return await WaitForFeeAsync();
