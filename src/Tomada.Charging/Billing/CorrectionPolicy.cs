@@ -11,6 +11,24 @@ public sealed record Objection(string Why, string Portuguese);
 /// <summary>Checks the values with which staff bill a session.</summary>
 public static class CorrectionPolicy
 {
+    /// <summary>
+    /// Returns the earlier correction that a decision keeps, or null if it starts from the report.
+    /// A note keeps it like any value, unless the note accepts a newer report.
+    /// </summary>
+    public static Correction? FindKept(CpoSession session, bool hasValue, bool hasNote) =>
+        hasValue || (hasNote && !session.HasLateNews) ? session.Corrected : null;
+
+    /// <summary>A duplicate is written off with 0 Wh. If it is billed after all, that value must
+    /// not pass for a correction, because only its time and fees would be billed.</summary>
+    public static Objection? CheckDuplicate(CpoSession session, CpoSession billed) =>
+        session is { State: CpoState.WrittenOff, Total.EnergyWh: 0, Last.EnergyWh: > 0 and var wh }
+        && billed.Total.EnergyWh == 0
+            ? new(
+                "it was written off without its energy. Give the energy, which was reported as "
+                + $"{wh} Wh",
+                $"A sessão teve baixa sem a sua energia. Informe a energia. O relato foi {wh} Wh.")
+            : null;
+
     /// <summary>Checks that a session's times and energy can be priced.</summary>
     public static Objection? CheckRange(CpoSession session, Timestamp now)
     {

@@ -48,6 +48,28 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_corrected_duplicate_that_was_written_off_is_not_billed_without_energy()
+    {
+        _world.Publish(
+            new(PriceDimension.Energy, 2_000_000, null, 1),
+            new(PriceDimension.Flat, 1_000_000, null, 1));
+        CardVerdict second = await _world.TapAsync();
+        ReportRequest report = await _world.ChargeAsync();
+        report = report with { Readings = [report.Readings[0] with { Time = TimeUse.Charging }] };
+        await _world.SendAsync(report);
+        CpoSession twin = await _world.SendAsync(
+            Report(report.StartedAt, second) with { Readings = report.Readings });
+        Assert.Null(await BillAsync(twin, new(), energyWh: 9_000));
+        Assert.Null((await _world.Cpo.Review.WriteOffAsync(twin.Id, null)).Why);
+        Assert.Equal(0, (await _world.FindAsync(twin.Id)).Total.EnergyWh);
+
+        Assert.Contains("Give the energy", await BillAsync(twin, new(), note: "no duplicate"));
+        Assert.Contains("Give the energy", await BillAsync(twin, new(), energyWh: 0));
+        Assert.Null(await BillAsync(twin, new(), energyWh: 9_000));
+        Assert.Equal([1_900, 2_100], _world.Billed.Order());
+    }
+
+    [Fact]
     public async Task A_note_alone_bills_a_report_that_came_after_the_decision()
     {
         ReportRequest report = await _world.ChargeAsync();

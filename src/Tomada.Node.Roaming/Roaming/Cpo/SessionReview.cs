@@ -131,9 +131,7 @@ internal sealed class SessionReview(
 
         if (cause is null)
         {
-            // A note keeps earlier corrections like any value, unless it accepts a newer report.
-            bool keeps = note is not null && session is { Corrected: not null, HasLateNews: false };
-            return Bill(session, energyWh, end ?? (keeps ? session.Total.At : null), changes);
+            return Bill(session, energyWh, end, changes, hasNote: note is not null);
         }
 
         if (session.Decided is not null || session.State == CpoState.WrittenOff)
@@ -259,15 +257,14 @@ internal sealed class SessionReview(
             : null;
 
     private ReviewResult Bill(
-        CpoSession session, long? energyWh, Timestamp? end, BillChanges changes)
+        CpoSession session, long? energyWh, Timestamp? end, BillChanges changes,
+        bool hasNote = false)
     {
         LedgerState state = ledger.StateWith(session.LedgerId);
         Cdr? cdr = BillingPolicy.FindCdr(state, session).Cdr;
         bool isOwn = session.IsOffLedger(ledger.Self);
-
-        // Without any value, the report is billed. Otherwise earlier corrections stay.
-        bool isPlain = (energyWh, end, changes) == (null, null, new BillChanges());
-        Correction? kept = isPlain ? null : session.Corrected;
+        bool hasValue = (energyWh, end, changes) != (null, null, new BillChanges());
+        Correction? kept = CorrectionPolicy.FindKept(session, hasValue, hasNote);
         var (usualEnd, usualWh, _) = kept is null ? session.Last : session.Total;
         CpoSession billed = session.Apply(new CpoEvent.StaffBilled(isOwn)) with
         {
@@ -280,7 +277,8 @@ internal sealed class SessionReview(
                     changes.Amount is null ? kept?.PayerNetMaximum : changes.PayerNetMaximum),
             Attempt = (cdr?.Session.Attempt ?? 0) + 1,
         };
-        if (CorrectionPolicy.CheckRange(billed, ledger.Now()) is { } range)
+        if ((CorrectionPolicy.CheckRange(billed, ledger.Now())
+            ?? CorrectionPolicy.CheckDuplicate(session, billed)) is { } range)
         {
             return Rejected(session, range);
         }
