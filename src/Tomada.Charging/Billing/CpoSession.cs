@@ -63,6 +63,7 @@ public enum CpoState
 /// </param>
 /// <param name="CertainCost">The certain part of a doubtful price. A decision of staff ends it.
 /// </param>
+/// <param name="MayLackStop">True if a restore may have lost its real stop.</param>
 public sealed record CpoSession(
     Digest Id,
     ReportRequest Report,
@@ -86,7 +87,8 @@ public sealed record CpoSession(
     Correction? Correction = null,
     SessionHold? Hold = null,
     string? EmspWait = null,
-    Money? CertainCost = null)
+    Money? CertainCost = null,
+    bool? MayLackStop = null)
 {
     private static readonly Codec<ReportRequest> s_report = Codecs.Bytes(1, 1 << 20).Convert(
         ReadReport,
@@ -127,7 +129,8 @@ public sealed record CpoSession(
         .Optional(20, "correction", x => x.Correction, Correction.Codec)
         .Optional(21, "hold", x => x.Hold, SessionHold.Codec)
         .Optional(22, "emspWait", x => x.EmspWait, HoldCause.AnyText)
-        .OptionalValue(23, "certainCost", x => x.CertainCost, Money.Codec);
+        .OptionalValue(23, "certainCost", x => x.CertainCost, Money.Codec)
+        .OptionalValue(24, "mayLackStop", x => x.MayLackStop, Codecs.Bool);
 
     public CpoState State { get; internal init; } = State;
 

@@ -24,7 +24,7 @@ internal static class DoubtPolicy
     public static bool IsWorthReview(CpoSession session) => session.Report switch
     {
         { Doubt: null } => false,
-        { Doubt: var doubt } when LostStop.IsCauseOf(doubt) => true,
+        _ when session.MayLackStop == true => true,
         { Doubt.ClaimedWh: { } claimedWh } =>
             claimedWh - session.Last.EnergyWh >= ChargingLimits.RecoverableMinWh,
 

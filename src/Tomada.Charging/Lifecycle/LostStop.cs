@@ -14,36 +14,24 @@ public static class LostStop
 
     /// <summary>
     /// A gateway is restored with its node. If the stop of a transaction came in the gap, the
-    /// gateway ends it at the last reading that it still has, as after a power cut. This adds a
-    /// doubt to such a report, so that staff look for the rest.
+    /// gateway ends it at the last reading that it still has, as after a power cut. This returns
+    /// whether a report can be such an end.
     /// </summary>
     /// <param name="state">The ledger.</param>
     /// <param name="report">A report that has just arrived.</param>
     /// <param name="gapUntilMs">The wall time at which the newest gap ended, if there is one.
     /// </param>
-    public static ReportRequest AddDoubt(LedgerState state, ReportRequest report, long? gapUntilMs)
+    public static bool MayAffect(LedgerState state, ReportRequest report, long? gapUntilMs) =>
+        report is { Gateway: true } and ({ Reason: SessionEndReason.Fault } or { Doubt: not null })
+        && state.MayPrecede(CpoSession.LastOf(report).At, gapUntilMs);
+
+    /// <summary>Adds a doubt to such a report, so that staff look for the rest.</summary>
+    public static ReportRequest AddDoubt(ReportRequest report) => report with
     {
-        if (report is not ({ Reason: SessionEndReason.Fault } or { Doubt: not null }))
-        {
-            return report;
-        }
-
-        if (report.Gateway != true || !state.MayPrecede(CpoSession.LastOf(report).At, gapUntilMs))
-        {
-            return report;
-        }
-
-        return report with
-        {
-            Doubt = report.Doubt is { } other
-                ? other with { Why = $"{other.Why}{HoldSentences.Also}{MayBeLost}" }
-                : new(MayBeLost),
-        };
-    }
-
-    /// <summary>Returns whether a doubt comes from <see cref="AddDoubt"/>.</summary>
-    public static bool IsCauseOf(EnergyDoubt doubt) =>
-        doubt.Why.EndsWith(MayBeLost, StringComparison.Ordinal);
+        Doubt = report.Doubt is { } other
+            ? other with { Why = $"{other.Why}{HoldSentences.Also}{MayBeLost}" }
+            : new(MayBeLost),
+    };
 
     /// <summary>Returns whether a session is a first half that staff have not decided.</summary>
     public static bool IsAwaitedBy(CpoSession session) =>

@@ -149,6 +149,25 @@ public sealed class DataLossTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_lost_stop_is_not_recognized_by_the_text_of_a_doubt()
+    {
+        await _world.OpenAsync();
+        CpoSession running = await _world.ChargeAsync(Payer.OwnDriver, 2, ends: false);
+
+        await Node.Cpo.Reports.ReportAsync(running.Report with
+        {
+            Reason = SessionEndReason.Fault,
+            Gateway = true,
+            Doubt = new(
+                "it was running when this node lost data, so the station's records may show more "
+                + "energy"),
+        });
+        await _world.PassAsync(TimeSpan.FromMinutes(2));
+
+        Assert.Null(Node.Cpo.Store.Find(running.Id)!.Review);
+    }
+
+    [Fact]
     public async Task A_fault_after_a_restore_needs_no_review()
     {
         await _world.OpenAsync();

@@ -18,11 +18,14 @@ internal sealed class ReportIntake(
     {
         bool willRepeat = report.WillRepeat == true;
         report = Bounded(report with { WillRepeat = null });
-        report = LostStop.AddDoubt(ledger.State(), report, gapUntilMs);
+        bool mayLackStop = LostStop.MayAffect(ledger.State(), report, gapUntilMs);
+        report = mayLackStop ? LostStop.AddDoubt(report) : report;
         Digest id = CpoSession.IdOf(report.Evse, report.Session.ToString());
-        CpoSession? stored = await book.UpdateAsync(id, known => known is null
-            ? Create(id, report)
-            : Merge(known, report));
+        CpoSession? stored = await book.UpdateAsync(id, known =>
+        {
+            CpoSession? next = known is null ? Create(id, report) : Merge(known, report);
+            return mayLackStop && next?.Report == report ? next with { MayLackStop = true } : next;
+        });
         if (!willRepeat && book.IsUnsaved(id))
         {
             await book.SaveAsync([id]);
