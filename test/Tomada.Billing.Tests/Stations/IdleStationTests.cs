@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 
@@ -6,6 +7,8 @@ namespace Tomada.Billing.Tests.Stations;
 /// <summary>What a station costs and shows while nothing happens at it.</summary>
 public sealed class IdleStationTests
 {
+    private static readonly TimeSpan s_slack = TimeSpan.FromSeconds(3);
+
     [Fact]
     public async Task An_unchanged_status_never_expires_while_its_station_is_online()
     {
@@ -72,6 +75,52 @@ public sealed class IdleStationTests
 
         List<(long Sequence, Charging.CpoSession Session)> ListSessions() =>
             world.Network.Cpo.Store.List(new(), long.MaxValue, 2);
+    }
+
+    [Fact]
+    public async Task A_stop_is_repeated_at_its_deadline_without_any_message()
+    {
+        await using ChargerWorld world = new("ocpp1.6");
+        await world.OpenAsync();
+        Assert.Equal("Invalid", await world.StartAsync("UNKNOWN"));
+        await world.Network.Time.RunUntilAsync(() => CountStops() == 1);
+
+        await PassSilentlyAsync(world, (Ocpp.OcppLimits.LastWordMax / 3) - s_slack);
+        Assert.Equal(1, CountStops());
+        await PassSilentlyAsync(world, 2 * s_slack);
+        Assert.Equal(2, CountStops());
+
+        int CountStops() => world.Received.Count(each => each.Action == "RemoteStopTransaction");
+    }
+
+    [Fact]
+    public async Task The_wait_for_a_signed_end_is_over_at_its_deadline_without_any_message()
+    {
+        using SigningMeter meter = new();
+        await using ChargerWorld world = new("ocpp1.6");
+        await world.OpenAsync();
+        await ChargeAsync(world);
+        Driving.PostCall begin = world.Messages.Reading(world.Transaction, 0);
+        begin.Payload["meterValue"]![0]!["sampledValue"] = new JsonArray(
+            new JsonObject { ["format"] = "SignedData", ["value"] = meter.Session(500)[0].Data });
+        await world.SendAsync(begin);
+        await world.SendAsync(world.Messages.Stop(world.Transaction));
+
+        await PassSilentlyAsync(world, Ocpp.OcppLimits.SignedEndMax - s_slack);
+        Assert.Null(FindReason());
+        await PassSilentlyAsync(world, 2 * s_slack);
+        Assert.NotNull(FindReason());
+
+        SessionEndReason? FindReason() => Assert
+            .Single(world.Network.Cpo.Store.List(new(), long.MaxValue, 2)).Session.Report.Reason;
+    }
+
+    private static async Task PassSilentlyAsync(ChargerWorld world, TimeSpan time)
+    {
+        for (int second = 0; second < time.TotalSeconds; second++)
+        {
+            await world.Network.Time.PassAsync(1);
+        }
     }
 
     private static async Task ChargeAsync(ChargerWorld world)
