@@ -14,7 +14,6 @@ public sealed class FleetCounts : IProgress<StationEvent>
     private long _plugsRefused;
     private long _asked;
     private long _confirmed;
-    private long _refused;
     private long _charged;
     private long _unserved;
     private long _stayedAway;
@@ -40,8 +39,6 @@ public sealed class FleetCounts : IProgress<StationEvent>
     public long Asked => Interlocked.Read(ref _asked);
 
     public long Confirmed => Interlocked.Read(ref _confirmed);
-
-    public long Refused => Interlocked.Read(ref _refused);
 
     /// <summary>Cars that charged and left.</summary>
     public long Charged => Interlocked.Read(ref _charged);
@@ -95,7 +92,7 @@ public sealed class FleetCounts : IProgress<StationEvent>
     internal void CarAsked() => Interlocked.Increment(ref _asked);
 
     internal void CarAnswered(bool isConfirmed) =>
-        Interlocked.Increment(ref isConfirmed ? ref _confirmed : ref _refused);
+        Interlocked.Add(ref _confirmed, isConfirmed ? 1 : 0);
 
     internal void CarCharged() => Interlocked.Increment(ref _charged);
 

@@ -137,6 +137,4 @@ internal sealed record StartAnswer(int Number, TagAnswer Tag);
 /// <summary>What a charger is told to do.</summary>
 /// <param name="Action">As its version of OCPP names it.</param>
 /// <param name="Payload">The same.</param>
-/// <param name="Setting">What is set, for people; null when nothing is.</param>
-internal sealed record Order(
-    string Action, System.Text.Json.Nodes.JsonObject Payload, string? Setting = null);
+internal sealed record Order(string Action, System.Text.Json.Nodes.JsonObject Payload);

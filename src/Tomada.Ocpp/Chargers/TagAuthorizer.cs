@@ -42,8 +42,7 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
 
     /// <summary>Authorizes a tag that a driver has just presented.</summary>
     /// <param name="tag">A card ID, a reservation code or the tag of a remote start.</param>
-    /// <param name="evse">Null for any EVSE, because Authorize names none.</param>
-    public async Task<TagAnswer> AuthorizeAsync(string tag, ChargerEvse? evse = null)
+    public async Task<TagAnswer> AuthorizeAsync(string tag)
     {
         if (parts.Starts.IsExpected(tag))
         {
@@ -59,7 +58,7 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
             return LimitCache(new TagAnswer(true, until, running.Group), tag, running);
         }
 
-        ChargerEvse[] evses = evse is null ? [.. parts.Config.Evses] : [evse];
+        ChargerEvse[] evses = [.. parts.Config.Evses];
         if (Array.Find(evses, each => parts.SecretOf(tag, each.Id) is not null) is { } reserved)
         {
             Accept(tag);

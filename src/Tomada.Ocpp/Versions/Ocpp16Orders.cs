@@ -16,7 +16,7 @@ internal abstract class Ocpp16Orders : IOcppVersion
 
     /// <summary>Of one key alone: there are chargers that answer no longer question.</summary>
     public Order AskForFeatures() => new(
-        "GetConfiguration", new JsonObject { ["key"] = new JsonArray(FeaturesKey) }, "features");
+        "GetConfiguration", new JsonObject { ["key"] = new JsonArray(FeaturesKey) });
 
     public bool HasReservations(JsonElement answer) => answer.Items("configurationKey")
         .Where(each => each.Text("key") == FeaturesKey).Select(each => each.Text("value"))

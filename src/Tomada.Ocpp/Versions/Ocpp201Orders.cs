@@ -21,8 +21,7 @@ internal abstract class Ocpp201Orders : IOcppVersion
                 ["component"] = new JsonObject { ["name"] = "ReservationCtrlr" },
                 ["variable"] = new JsonObject { ["name"] = "Available" },
             }),
-        },
-        "features");
+        });
 
     public bool HasReservations(JsonElement answer) => answer.Items("getVariableResult").All(
         each => each.Text("attributeStatus") is not ("UnknownComponent" or "UnknownVariable")
