@@ -2620,6 +2620,8 @@ components:
         time:
           type: "string"
           enum: ["CHARGING","PARKING","UNBILLED"]
+        mayHaveParked:
+          type: ["boolean","null"]
       required: ["event","txSeq","session","evse","at","meterWh","offline","signature"]
     heartbeat:
       type: "object"
@@ -8914,6 +8916,8 @@ components:
           minLength: 1
           maxLength: 200
         willRepeat:
+          type: ["boolean","null"]
+        mayHaveParked:
           type: ["boolean","null"]
       required: ["session","evse","startedAt","readings"]
     reply-report:

@@ -263,6 +263,7 @@ export interface Requests {
     gateway?: boolean;
     timeDoubt?: string;
     willRepeat?: boolean;
+    mayHaveParked?: boolean;
   };
   reserve: {
     legs: {

@@ -89,6 +89,20 @@ internal static class DoubtPolicy
         return hasCertainPart ? prices.MinBy(each => each.Amount) : null;
     }
 
+    /// <summary>
+    /// Returns the note for a session whose parking was not fully measured, or null. Nobody
+    /// can be overcharged, so it needs no review. An unknown tariff may have a parking price.
+    /// </summary>
+    public static string? NoteParking(ReportRequest report, Func<TariffContent?> findTariff) =>
+        report.MayHaveParked == true && (findTariff() is not { } tariff || PricesParking(tariff))
+            ? "The car may have parked for a time that was not measured. That time is not billed."
+            : null;
+
+    private static bool PricesParking(TariffContent tariff) => tariff.Simple is not null
+        ? PricesTime(tariff)
+        : SessionElements(tariff).SelectMany(each => each.Components)
+            .Any(each => each is { Type: PriceDimension.ParkingTime, PriceMicros: > 0 });
+
     private static bool PricesTime(TariffContent tariff) => tariff.Simple is { } simple
         ? simple.Elements.SelectMany(each => each.Components)
             .Any(each => each is { Type: TariffDimension.Time, PriceMicros: > 0 })

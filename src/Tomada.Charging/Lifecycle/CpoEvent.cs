@@ -35,8 +35,8 @@ public abstract record CpoEvent
     public sealed record Ended(LedgerState Ledger, CompanyId Self, EndChecks Checks, Timestamp Now)
         : CpoEvent;
 
-    /// <summary>A reserved session at a station ended with doubtful energy.</summary>
-    public sealed record EndedReserved(string Doubt) : CpoEvent;
+    /// <summary>A reserved session at a station ended with doubtful energy or parking.</summary>
+    public sealed record EndedReserved(string? Doubt, TariffContent? Tariff = null) : CpoEvent;
 
     /// <summary>Its times are known, and may overlap those of a billed session.</summary>
     public sealed record TimesKnown(Neighbors Neighbors) : CpoEvent;

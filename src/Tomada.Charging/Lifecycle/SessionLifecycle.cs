@@ -76,8 +76,7 @@ public static class SessionLifecycle
         Reported or Authorized => Enter(session, CpoState.Charging),
         FellSilent => Notify(session, [new(HoldCode.StationSilent, At: session.HeardAt)]),
         Ended ended => End(session, ended),
-        EndedReserved(var doubt) => Notify(
-            Enter(session, CpoState.Reserved), [new(HoldCode.CertainEnergyBilled, Detail: doubt)]),
+        EndedReserved(var doubt, var tariff) => EndReserved(session, doubt, tariff),
         TimesKnown(var neighbors) => HoldIfOverlapping(session, neighbors),
         NeighborChanged(var other, var neighbors) => RecheckOverlap(session, other, neighbors),
         FactsChanged facts => Reevaluate(session, cause => Recheck(session, cause, facts)),
@@ -204,9 +203,25 @@ public static class SessionLifecycle
         EndPolicy.ListCauses(end.Ledger, session, end.Checks, end.Now).FirstOrDefault()
         ?? (session.IsOffLedger(end.Self) ? end.Checks.CheckTotal(session) : null);
 
+    private static CpoSession NoteParking(CpoSession session, Func<TariffContent?> findTariff) =>
+        session with { Note = session.Note ?? DoubtPolicy.NoteParking(session.Report, findTariff) };
+
+    private static CpoSession EndReserved(CpoSession session, string? doubt, TariffContent? tariff)
+    {
+        session = NoteParking(Enter(session, CpoState.Reserved), () => tariff);
+        return doubt is null
+            ? session
+            : Notify(session, [new(HoldCode.CertainEnergyBilled, Detail: doubt)]);
+    }
+
     private static CpoSession End(CpoSession session, Ended end)
     {
         bool isFree = EndPolicy.IsFree(session);
+        if (!isFree && session.Offer is { } offer)
+        {
+            session = NoteParking(session, () => end.Checks.FindTariff?.Invoke(offer));
+        }
+
         if (!isFree && FindCause(session, end) is { } cause)
         {
             return Hold(session, [cause]);

@@ -84,6 +84,8 @@ public sealed record EnergyDoubt(string Why, long? ClaimedWh = null)
 /// the CPO's staff.</param>
 /// <param name="WillRepeat">True if a gateway has these readings on disk, and repeats the report
 /// after every reconnection. The node may then reply before it stores them.</param>
+/// <param name="MayHaveParked">In the final report: true if the car may have parked for a time that
+/// was not measured.</param>
 public sealed record ReportRequest(
     MessageId Session,
     EvseId Evse,
@@ -99,7 +101,8 @@ public sealed record ReportRequest(
     ImmutableArray<SignedValue>? SignedValues = null,
     bool? Gateway = null,
     string? TimeDoubt = null,
-    bool? WillRepeat = null) : IDeviceBody<ReportRequest>
+    bool? WillRepeat = null,
+    bool? MayHaveParked = null) : IDeviceBody<ReportRequest>
 {
     public static JsonTypeInfo<ReportRequest> Json => DeviceJson.Default.ReportRequest;
 

@@ -49,6 +49,8 @@ public enum SessionEndReason
 /// station keeps the reservation for another attempt. It is not signed.</param>
 /// <param name="Time">The time since the previous message. By default it is CHARGING if the meter
 /// rose, and PARKING if it did not. It is not signed, and counts from edition 4 on.</param>
+/// <param name="MayHaveParked">Of an end: true if the car may have parked for a time that was not
+/// measured. It is not signed.</param>
 public sealed record SessionBody(
     SessionEvent Event,
     int TxSeq,
@@ -63,7 +65,8 @@ public sealed record SessionBody(
     EnergyDoubt? Doubt = null,
     ImmutableArray<SignedValue>? SignedValues = null,
     bool? FailedAttempt = null,
-    TimeUse? Time = null) : IDeviceBody<SessionBody>
+    TimeUse? Time = null,
+    bool? MayHaveParked = null) : IDeviceBody<SessionBody>
 {
     public static JsonTypeInfo<SessionBody> Json => DeviceJson.Default.SessionBody;
 

@@ -119,6 +119,10 @@ public sealed record CableLine(
     [JsonIgnore]
     public bool EndsParking { get; init; }
 
+    /// <summary>Of Unplug: some parking may be unmeasured. Not on a cable.</summary>
+    [JsonIgnore]
+    public bool MayHaveParked { get; init; }
+
     /// <summary>Of Unplug: present if the times are in doubt. Not on a cable.</summary>
     [JsonIgnore]
     public string? TimeDoubt { get; init; }

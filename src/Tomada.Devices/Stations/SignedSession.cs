@@ -128,6 +128,7 @@ internal sealed class SignedSession
                 Doubt = doubt,
                 SignedValues = SessionEvidence.SignedValuesOf(unplug),
                 FailedAttempt = doubt is null && WouldFail(reservation) ? true : null,
+                MayHaveParked = unplug.MayHaveParked ? true : null,
             };
         }
 

@@ -89,8 +89,12 @@ internal sealed class SessionDetails(
 
         Session? session = trip.Sessions.FirstOrDefault(each => each.Id == id.Session);
         ReadingAnswer[] readings = session is null ? [] : ReadingsOf(trip.Trip, session);
+        CpoSession? local = session is null
+            ? null
+            : sources.Cpo?.Find(CpoSession.IdOf(session.Evse, session.Id.ToString()));
         return new SessionDetailAnswer(row, readings)
         {
+            CpoSession = local is null ? null : describe(local),
             ReadingsMissing = readings.Length <= session?.LastSequence,
             Cdr = trip.Cdrs.FirstOrDefault(each => each.Session == id.Session),
             Price = trip.Prices.FirstOrDefault(each => each.Session == id.Session),

@@ -117,6 +117,7 @@ internal sealed class ChargerPlug : IPlug
                 ? "The charging station's clock was wrong, so only the length of the session is "
                     + "known."
                 : null,
+            MayHaveParked = end.MayHaveParked,
             Doubt = end.Doubt,
             SignedValues = end.SignedValues,
         };

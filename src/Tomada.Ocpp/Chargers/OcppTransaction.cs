@@ -32,6 +32,9 @@ internal sealed record TransactionEnd(DateTimeOffset At, long FlowedWh, bool IsF
     /// </summary>
     public DateTimeOffset? ArrivedAt { get; init; }
 
+    /// <summary>True if the car may have parked for a time that was not measured.</summary>
+    public bool MayHaveParked { get; init; }
+
     public EnergyDoubt? Doubt { get; init; }
 
     public ImmutableArray<SignedValue>? SignedValues { get; init; }
@@ -96,6 +99,9 @@ internal sealed record OcppTransaction(
 
     /// <summary>The end of the newest interval whose length is unknown.</summary>
     public DateTimeOffset? UncertainUntil { get; init; }
+
+    /// <summary>How much of its time is unbilled because an outage hid its statuses.</summary>
+    public TimeSpan UnseenTime { get; init; }
 
     /// <summary>Whether it has stopped, and its signed final reading may still arrive.</summary>
     public bool AwaitsSignedEnd { get; init; }

@@ -21,7 +21,7 @@ internal sealed class ParkingWatch(
             if (parts.Contact.SteadySince > (each.ParkedUntil ?? each.HeardAt))
             {
                 // Nobody knows what happened at the connector during a long outage.
-                flow.Leave(each, each.ParkedUntil);
+                flow.LoseTrack(each);
             }
             else if (each.ParkedUntil is { } known)
             {
@@ -77,9 +77,13 @@ internal sealed class ParkingWatch(
     private void Begin(OcppTransaction ended, ConnectorStatusAt? status)
     {
         bool isNew = status?.HeardAt >= ended.HeardAt || status?.State == ConnectorState.Finishing;
-        if (status is { IsOccupied: false } || status?.WatchedSince > ended.HeardAt)
+        if (status is { IsOccupied: false })
         {
             flow.Leave(ended, null);
+        }
+        else if (status?.WatchedSince > ended.HeardAt)
+        {
+            flow.LoseTrack(ended);
         }
         else if (isNew && ShowsParking(ended, status!))
         {
@@ -88,7 +92,7 @@ internal sealed class ParkingWatch(
         else if ((isNew && !status!.IsCharging)
             || Now - ended.HeardAt > parts.Patience.ParkingStatusMax)
         {
-            flow.Leave(ended, null);
+            flow.LoseTrack(ended);
         }
     }
 
@@ -104,7 +108,7 @@ internal sealed class ParkingWatch(
         }
         else if (IsOver(ended, known, status))
         {
-            flow.Leave(ended, known);
+            flow.LoseTrack(ended);
         }
         else if (status is not null)
         {
@@ -163,15 +167,19 @@ internal sealed class ParkingWatch(
     /// </summary>
     private void Free(OcppTransaction ended, ConnectorStatusAt status)
     {
-        bool isLive = !clock.IsLate(status.Since);
-        if (isLive && flow.Orders.WasAskedOnce(status))
+        if (clock.IsLate(status.Since))
+        {
+            flow.LoseTrack(ended);
+            return;
+        }
+
+        if (flow.Orders.WasAskedOnce(status))
         {
             _freed[ended.Connector] = (ended.Number, status);
             return;
         }
 
-        bool isExact = isLive && !flow.Orders.WasAsked(status);
-        flow.Leave(ended, isExact ? status.Since : ended.ParkedUntil);
+        flow.Leave(ended, flow.Orders.WasAsked(status) ? ended.ParkedUntil : status.Since);
     }
 
     /// <summary>A request has one response, so a second status shows that the car has just left.

@@ -90,14 +90,15 @@ internal sealed class TransactionFlow(
             rest = rest.Add(last with { Time = TimeUse.Unbilled });
         }
 
+        bool isWaived = counted.Power?.OfferAt(DateTimeOffset.MaxValue, OfferSource.Staff)
+            is PowerOffer.Withheld;
+        counted = time.WithUnseenTime(Draw(counted, rest[..^1], null), rest[^1]);
+        bool mayHaveParked =
+            end.MayHaveParked || (!end.IsFault && counted.UnseenTime > MeterLimits.UnmeteredMax);
         End(
-            Draw(counted, rest[..^1], null) with
-            {
-                AwaitsSignedEnd = SignedValueList.LacksEnd(end.SignedValues),
-            },
-            end with { Time = rest[^1].Time },
-            mayBeParked && counted.Power?.OfferAt(DateTimeOffset.MaxValue, OfferSource.Staff)
-                is not PowerOffer.Withheld);
+            counted with { AwaitsSignedEnd = SignedValueList.LacksEnd(end.SignedValues) },
+            end with { Time = rest[^1].Time, MayHaveParked = mayHaveParked && !isWaived },
+            mayBeParked && !isWaived);
     }
 
     /// <summary>Stores a change to an ended transaction, and passes it to the station.</summary>
@@ -169,6 +170,10 @@ internal sealed class TransactionFlow(
         ParkedUntil = at > ended.End!.At ? at : null,
     });
 
+    /// <summary>Ends it at the last status that showed the car, which may have stayed.</summary>
+    public void LoseTrack(OcppTransaction ended) =>
+        Leave(ended with { End = ended.End! with { MayHaveParked = true } }, ended.ParkedUntil);
+
     private static DateTimeOffset? Earlier(DateTimeOffset? one, DateTimeOffset other) =>
         one > other ? other : one;
 
@@ -178,7 +183,7 @@ internal sealed class TransactionFlow(
         foreach (LateReading each in readings)
         {
             // Readings after the end only count towards the rest that is listed for staff.
-            open = open.With(each);
+            open = time.WithUnseenTime(open, each).With(each);
             if (open is { IsLate: false, IsOpen: true })
             {
                 PlugOf(open.Number)?.Draw(each, sample, open.IsHalted);

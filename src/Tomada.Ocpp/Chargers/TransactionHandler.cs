@@ -342,7 +342,11 @@ internal sealed class TransactionHandler
         bool isLive = counted is { Secret: null, Clock: { IsGuess: false } clock }
             && !stop.IsOffline && clock.LiveAt == at;
         counted = isLive ? counted with { IsLate = false } : counted;
-        bool mayBeParked = !seemsFaulted && MayBeParked(counted, stop, end);
+        bool mayStay = !seemsFaulted && MayStay(counted, stop, end);
+        bool canFollow = CanFollowCar(counted, end);
+        bool mayBeParked =
+            mayStay && canFollow && !_connectors.IsFree(counted.Connector, counted.ConnectorId);
+        end = end with { MayHaveParked = mayStay && !canFollow };
         DateTimeOffset now = _parts.Wall.GetUtcNow();
         end = TransactionClock.IsSame(now - end.At) ? end : end with { ArrivedAt = now };
         _flow.Stop(counted, end, mayBeParked);
@@ -431,17 +435,19 @@ internal sealed class TransactionHandler
             && each.Report.State is ConnectorState.Charging or ConnectorState.SuspendedEV
                 or ConnectorState.SuspendedEVSE);
 
+    /// <summary>A failed attempt does not park, so that the driver can try again at once.</summary>
+    private static bool MayStay(OcppTransaction transaction, StopReport stop, TransactionEnd end) =>
+        !end.IsFault && !stop.HasLeft && !transaction.IsRefused
+        && end.FlowedWh >= Ledger.LedgerLimits.FailedAttemptWh;
+
     /// <summary>
-    /// A failed attempt does not park, so that the driver can try again at once. Neither does a
-    /// stop that got its earliest possible time, because the car may have charged until now.
+    /// Statuses have no sequence numbers, so after a stored stop they can be the next car's. If a
+    /// stop got its earliest possible time, the car may have charged until now.
     /// </summary>
-    private bool MayBeParked(OcppTransaction transaction, StopReport stop, TransactionEnd end) =>
-        !end.IsFault && !stop.HasLeft
-        && transaction is { IsRefused: false, IsLate: false }
-        && transaction.Clock is not { HasJumped: true, LiveAt: null }
-        && end.FlowedWh >= Ledger.LedgerLimits.FailedAttemptWh
+    private bool CanFollowCar(OcppTransaction transaction, TransactionEnd end) =>
+        transaction is { IsLate: false, Clock: not { HasJumped: true, LiveAt: null } }
         && !_clock.IsLate(end.At)
-        && !_connectors.IsFree(transaction.Connector, transaction.ConnectorId);
+        && _connectors.StatusOf(transaction.Connector, transaction.ConnectorId) is not null;
 
     private (OcppTransaction After, DateTimeOffset At) Step(
         OcppTransaction before, DateTimeOffset? said, RegisterValue? register, bool isQueued) =>

@@ -253,6 +253,15 @@ internal sealed class TransactionTime(
             : readings;
     }
 
+    /// <summary>Adds the time up to a reading if an outage may have hidden parking in it.</summary>
+    public OcppTransaction WithUnseenTime(OcppTransaction open, LateReading to)
+    {
+        DateTimeOffset from = open.Latest?.At ?? open.StartedAt;
+        return to.Time == TimeUse.Unbilled && IsUnseen(open, from)
+            ? open with { UnseenTime = open.UnseenTime + (to.At - from) }
+            : open;
+    }
+
     /// <summary>Returns whether the station has booted since a transaction's newest reading.
     /// </summary>
     public bool HasBootedSince(OcppTransaction open) =>

@@ -43,11 +43,14 @@ internal sealed class ChargerWorld : IAsyncDisposable
     /// <summary>The status with which the station responds to a reservation.</summary>
     public string ReserveStatus { get; init; } = "Accepted";
 
+    /// <summary>The price of an hour of parking, in cents.</summary>
+    public int PerParkingHour { get; init; }
+
     public async Task OpenAsync()
     {
         using StationKey key = StationKey.LoadOrCreate(Folder);
         await using MqttTeller publisher = new(Network) { KeyOf = _ => key.Public };
-        await publisher.OpenAsync(new(200, 0, 0, 0));
+        await publisher.OpenAsync(new(200, 0, PerParkingHour, 0));
         Connect();
         await CallAsync(Messages.Boot());
         await CallAsync(Messages.Status(1, "Available"));
@@ -55,6 +58,16 @@ internal sealed class ChargerWorld : IAsyncDisposable
     }
 
     public void Disconnect() => _socket!.Abort();
+
+    public void Reconnect()
+    {
+        _socket?.Dispose();
+        _line.Connect(_socket = new MemorySocket(Network.Time.Traffic, (action, payload) =>
+        {
+            Received.Add((action, payload));
+            return new() { ["status"] = action == "ReserveNow" ? ReserveStatus : "Accepted" };
+        }));
+    }
 
     public async Task RestartGatewayAsync()
     {
@@ -107,17 +120,14 @@ internal sealed class ChargerWorld : IAsyncDisposable
     private void Connect()
     {
         _line.Start();
-        _line.Connect(_socket = new MemorySocket(Network.Time.Traffic, (action, payload) =>
-        {
-            Received.Add((action, payload));
-            return new() { ["status"] = action == "ReserveNow" ? ReserveStatus : "Accepted" };
-        }));
+        Reconnect();
     }
 
     private async Task StopGatewayAsync()
     {
         await Network.Time.RunAsync(_line.DisposeAsync().AsTask());
         _socket?.Dispose();
+        _socket = null;
     }
 
     /// <summary>Each check of a station starts one pause of a known length.</summary>

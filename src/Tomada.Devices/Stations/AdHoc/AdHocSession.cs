@@ -218,6 +218,7 @@ internal sealed class AdHocSession(
                 Doubt = SessionEvidence.DoubtOf(unplug, energyWh, EnergyWh),
                 SignedValues = SessionEvidence.SignedValuesOf(unplug),
                 TimeDoubt = unplug.TimeDoubt,
+                MayHaveParked = unplug.MayHaveParked ? true : null,
             },
         };
     }

@@ -88,8 +88,7 @@ internal sealed class AdHocHandler : ICpoStations
                 }
 
                 break;
-            case UpTopic.Session when message.Body is SessionBody end
-                && (end.Doubt is not null || _charging.IsLate(end)):
+            case UpTopic.Session when message.Body is SessionBody end && MayNeedStaff(end):
                 _loop.Spawn(() => NoteDoubtAsync(end.Session, ct), ct);
                 break;
             default:
@@ -281,6 +280,9 @@ internal sealed class AdHocHandler : ICpoStations
         }
     }
 
+    private bool MayNeedStaff(SessionBody end) =>
+        end is { Doubt: not null } or { MayHaveParked: true } || _charging.IsLate(end);
+
     /// <summary>Lists a reserved session for staff if its end is in doubt or too late.</summary>
     private async Task NoteDoubtAsync(SessionId session, CancellationToken ct)
     {
@@ -303,13 +305,14 @@ internal sealed class AdHocHandler : ICpoStations
         // After a move, two EVSEs can have a session with this id.
         foreach ((MessageId id, SessionBody end) in logged.Where(each =>
             each.Body.Event == SessionEvent.Ended
-            && (each.Body.Doubt is not null || _charging.IsLate(each.Body))
+            && MayNeedStaff(each.Body)
             && _charging.IsSigned(each.Body)).DistinctBy(each => each.Body.Evse))
         {
             SessionBody? start = logged.Select(each => each.Body).FirstOrDefault(each =>
                 each.Event == SessionEvent.Started && each.Evse == end.Evse
                 && _charging.IsSigned(each));
-            if (_charging.MarkIfLate(start, end) is { Doubt: not null } doubtful)
+            if (_charging.MarkIfLate(start, end)
+                is ({ Doubt: not null } or { MayHaveParked: true }) and var doubtful)
             {
                 await _cpo.Reserved.NoteDoubtAsync(start, doubtful, id);
             }

@@ -89,8 +89,8 @@ internal sealed class ReservedSessions(
         }
     }
 
-    /// <summary>Lists a reserved session whose end carries a doubt. It is listed only once.
-    /// </summary>
+    /// <summary>Lists a reserved session whose end carries a doubt, or notes that its parking
+    /// was not measured. It is listed only once.</summary>
     /// <param name="start">The station's start message, if it has arrived.</param>
     /// <param name="end">Its end message.</param>
     /// <param name="message">The id of that message.</param>
@@ -101,16 +101,26 @@ internal sealed class ReservedSessions(
             end.MeterWh - (start ?? end).MeterWh, 0, DeviceLimits.EnergyWhMax);
         ReportRequest report = new(
             message, end.Evse, (start ?? end).At, [new(end.At, certainWh)], Reason: end.Reason,
-            Doubt: end.Doubt);
-        CpoEvent ended = new CpoEvent.EndedReserved(end.Doubt!.Why);
-        return book.UpdateAsync(id, known => known is not null
-            ? null
-            : SessionLifecycle.Open(id, report, wall.Now()).Apply(ended) with
-            {
-                Reservation = end.Session,
-                Home = ledger.StateWith(end.Session.Leg)
-                    .Trips.GetValueOrDefault(end.Session.Leg.Trip)?.Home,
-            });
+            Doubt: end.Doubt, MayHaveParked: end.MayHaveParked);
+        LedgerState state = ledger.StateWith(end.Session.Leg);
+        Trip? trip = state.Trips.GetValueOrDefault(end.Session.Leg.Trip);
+        TariffContent? tariff = trip?.Legs.ElementAtOrDefault(end.Session.Leg.Number - 1) is { } leg
+            ? TariffContent.Find(state, leg.Request.Tariff)
+            : null;
+        CpoSession ended = SessionLifecycle.Open(id, report, wall.Now())
+            .Apply(new CpoEvent.EndedReserved(end.Doubt?.Why, tariff)) with
+        {
+            Reservation = end.Session,
+            Home = trip?.Home,
+        };
+
+        // An end that was stored for its note can still turn out to be too late for the ledger.
+        return book.UpdateAsync(id, known => known switch
+        {
+            null => ended is { NeedsReview: false, Note: null } ? null : ended,
+            { State: CpoState.Reserved, Report.Doubt: null } when ended.NeedsReview => ended,
+            _ => null,
+        });
     }
 
     private bool CanCall(LedgerState state, CompanyId home) =>
