@@ -100,7 +100,7 @@ internal sealed record OcppTransaction(
     /// <summary>The end of the newest interval whose length is unknown.</summary>
     public DateTimeOffset? UncertainUntil { get; init; }
 
-    /// <summary>How much of its time is unbilled because an outage hid its statuses.</summary>
+    /// <summary>How much of its time is unbilled because statuses may be missing.</summary>
     public TimeSpan UnseenTime { get; init; }
 
     /// <summary>Whether it has stopped, and its signed final reading may still arrive.</summary>

@@ -253,11 +253,14 @@ internal sealed class TransactionTime(
             : readings;
     }
 
-    /// <summary>Adds the time up to a reading if an outage may have hidden parking in it.</summary>
+    /// <summary>Adds the time up to a reading if a missing status may have hidden parking.
+    /// </summary>
     public OcppTransaction WithUnseenTime(OcppTransaction open, LateReading to)
     {
         DateTimeOffset from = open.Latest?.At ?? open.StartedAt;
-        return to.Time == TimeUse.Unbilled && IsUnseen(open, from)
+        bool lacksEvent =
+            open.Power?.OfferAt(from, OfferSource.ChargingState) == PowerOffer.Unsure;
+        return to.Time == TimeUse.Unbilled && (lacksEvent || IsUnseen(open, from))
             ? open with { UnseenTime = open.UnseenTime + (to.At - from) }
             : open;
     }

@@ -57,9 +57,11 @@ public sealed class UnmeasuredParkingTests
     }
 
     [Theory]
-    [InlineData("ocpp1.6", true)]
-    [InlineData("ocpp2.0.1", false)]
-    public async Task Parking_before_a_stored_stop_is_billed_or_noted(string version, bool isNoted)
+    [InlineData("ocpp1.6", false, true)]
+    [InlineData("ocpp2.0.1", false, false)]
+    [InlineData("ocpp2.0.1", true, true)]
+    public async Task Parking_before_a_stored_stop_is_billed_or_noted(
+        string version, bool isEventLost, bool isNoted)
     {
         await using ChargerWorld world = new(version) { PerParkingHour = 600 };
         await world.OpenAsync();
@@ -70,7 +72,7 @@ public sealed class UnmeasuredParkingTests
         await world.Network.Time.PassUntilAsync(world.Network.Time.Now.AddMinutes(20));
         PostCall stop = world.Messages.Stop(world.Transaction);
 
-        await SendAfterOutageAsync(world, full, stop);
+        await SendAfterOutageAsync(world, isEventLost ? [stop] : [full, stop]);
 
         // Only the events of OCPP 2.0.1 have sequence numbers, which show that none is missing.
         CpoSession ended = await world.WaitForEndAsync();
