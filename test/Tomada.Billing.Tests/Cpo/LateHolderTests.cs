@@ -123,6 +123,21 @@ public class LateHolderTests
     }
 
     [Fact]
+    public async Task A_credit_that_entered_no_block_is_repeated_as_soon_as_it_may_be()
+    {
+        await using CpoWorld world = new();
+        (LegId leg, _) = Reserve(world, seenMinutes: null);
+        int sent = 0;
+        world.Fail = body =>
+            body is CreditCdr && ++sent == 1 ? new Submission(default, null, "expired") : null;
+        await LapseAsync(world);
+
+        await ListNoticesAsync(world, SubmitLimits.UndecidedMin);
+
+        Assert.Equal((2, 0), (sent, OwedOf(world, leg)));
+    }
+
+    [Fact]
     public async Task The_rest_of_a_lowered_fee_is_credited()
     {
         await using CpoWorld world = new();

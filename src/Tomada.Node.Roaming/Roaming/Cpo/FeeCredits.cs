@@ -72,54 +72,63 @@ internal sealed class FeeCredits
 
     private async Task<Due> StepAsync(CancellationToken ct)
     {
+        TimeSpan retryIn = CpoLimits.RetryMax;
         foreach (Waiting[] batch in
             _fees.Values.OrderBy(each => each.Fee.Leg).Chunk(CpoLimits.FeeCreditsMax))
         {
-            await Task.WhenAll(batch.Select(each => SettleAsync(each, ct)));
+            TimeSpan[] delays = await Task.WhenAll(batch.Select(each => SettleAsync(each, ct)));
+            retryIn = delays.Append(retryIn).Min();
         }
 
-        return _fees.IsEmpty ? Due.WhenWoken : Due.In(CpoLimits.RetryMax);
+        return _fees.IsEmpty ? Due.WhenWoken : Due.In(retryIn);
     }
 
-    private async Task SettleAsync(Waiting waiting, CancellationToken ct)
+    /// <summary>Returns when to look at the fee again, if it is still owed.</summary>
+    private async Task<TimeSpan> SettleAsync(Waiting waiting, CancellationToken ct)
     {
         BrokenLeg fee = waiting.Fee;
-        if (await CreditAsync(fee, ct) is { } why && FindOwed(fee) is { Amount: > 0 } owed)
+        (string? why, TimeSpan? retryIn) = await CreditAsync(fee, ct);
+        if (why is not null && FindOwed(fee) is { Amount: > 0 } owed)
         {
             _fees[fee.Leg] = waiting with { Owed = owed, Why = why };
-            return;
+            return retryIn ?? CpoLimits.RetryMax;
         }
 
         await _store.RemoveFeeAsync(fee.Leg);
         _fees.TryRemove(fee.Leg, out _);
+        return CpoLimits.RetryMax;
     }
 
     /// <summary>Returns why the ledger has not credited a fee, or null if it has.</summary>
-    private async Task<string?> CreditAsync(BrokenLeg fee, CancellationToken ct)
+    private async Task<(string? Why, TimeSpan? RetryIn)> CreditAsync(
+        BrokenLeg fee, CancellationToken ct)
     {
         if (_ledger.Archive.TryInclude(_ledger.State(), fee.Leg.Trip) is not { } state)
         {
-            return "it is in a part of the archive that this node has not fetched";
+            return ("it is in a part of the archive that this node has not fetched", null);
         }
 
         if (!state.Of(Tables.BrokenLegs).ContainsKey(fee.Leg))
         {
             // After a restore, the ledger can be behind the stored fees.
-            return state.Time <= fee.At ? "this node is behind" : "it has left the ledger";
+            return (state.Time <= fee.At ? "this node is behind" : "it has left the ledger", null);
         }
 
         if (NoShowPolicy.CreateCredit(state, fee.Leg) is not { } credit)
         {
-            return null;
+            return default;
         }
 
         if (!state.Edition.CorrectsCharges)
         {
-            return OldEdition;
+            return (OldEdition, null);
         }
 
-        Submission end = (await _submitter.SubmitAsync($"credit {fee.Leg}", credit, ct)).End;
-        return end.Outcome?.IsApplied == true ? null : end.Why ?? "the ledger rejects the credit";
+        (Submission end, TimeSpan retryIn, _) =
+            await _submitter.SubmitAsync($"credit {fee.Leg}", credit, ct);
+        return end.Outcome?.IsApplied == true
+            ? default
+            : (end.Why ?? "the ledger rejects the credit", retryIn);
     }
 
     /// <summary>Nobody can lower a fee that the history lacks, so its notice ends by itself.
