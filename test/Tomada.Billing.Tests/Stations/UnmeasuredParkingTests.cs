@@ -2,7 +2,6 @@ using Tomada.Billing.Tests.Driving;
 using Tomada.Billing.Tests.World;
 using Tomada.Charging;
 using Tomada.DeviceApi;
-using Tomada.Ledger;
 using Tomada.Node.Hosting;
 using Tomada.Node.Sessions;
 using Tomada.Primitives;
