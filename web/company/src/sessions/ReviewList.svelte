@@ -35,7 +35,7 @@
     { key: 'start', label: $t('start'), sortBy: (row) => Date.parse(row.startedAt) },
     { key: 'cause', label: $t('review.cause'), sortBy: codesOf },
     {
-      key: 'amount', label: $t('review.amount'), isNumber: true,
+      key: 'amount', label: $t('amount'), isNumber: true,
       sortBy: (row) => row.hold?.amount?.amount ?? 0,
     },
     { key: 'deadline', label: $t('review.by'), sortBy: deadlineMs },

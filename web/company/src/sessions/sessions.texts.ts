@@ -205,7 +205,6 @@ export const t = texts({
   'review.some': ['Some sessions need your review.', 'Há sessões que precisam da sua revisão.'],
   'review.none': ['No session needs review', 'Nenhuma sessão precisa de revisão'],
   'review.cause': ['Cause', 'Motivo'],
-  'review.amount': ['Proposed amount', 'Valor proposto'],
   'review.by': ['Deadline', 'Prazo'],
   'review.detail': ['Details:', 'Mensagem original:'],
   'review.doubt': ['Reported doubt:', 'Dúvida informada:'],
