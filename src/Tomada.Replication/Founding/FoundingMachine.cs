@@ -175,7 +175,9 @@ public sealed class FoundingMachine
             }
             else if (WhyDeclined(bound.Draft) is null)
             {
+                // A sole founder can restart with a draft that lacks no signature.
                 _output.Show(bound);
+                HoldIfComplete(bound);
             }
             else
             {

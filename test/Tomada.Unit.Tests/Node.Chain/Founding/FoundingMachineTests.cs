@@ -89,6 +89,20 @@ public sealed class FoundingMachineTests
     }
 
     [Fact]
+    public void A_sole_founder_that_crashes_after_signing_still_creates_its_network()
+    {
+        SignedMember self = Member(1, "br-aaa");
+        FoundingRecord signed = Machine(self, 1).Step(new FoundingInput.Tick(s_now))
+            .OfType<FoundingEffect.Persist>().First().Record;
+        FoundingMachine restarted = Machine(self, 1, signed);
+        Assert.IsType<FoundingStatus.Signing>(restarted.Status);
+
+        restarted.Step(new FoundingInput.Tick(s_now));
+
+        Assert.Equal(new FoundingStatus.Done(signed.Bound!.NetworkId), restarted.Status);
+    }
+
+    [Fact]
     public void The_record_is_persisted_before_the_signature_leaves()
     {
         FoundingMachine low = Machine(Member(1, "br-aaa"), 2);
