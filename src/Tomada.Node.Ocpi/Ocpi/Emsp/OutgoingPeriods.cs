@@ -116,14 +116,14 @@ internal sealed class OutgoingPeriods
     /// by its start.</summary>
     public JsonArray Write(string? tariffId)
     {
-        Dictionary<(Activity, bool), long> sumsMs = [];
+        Dictionary<(Activity, bool), (long Ms, decimal Hours)> sums = [];
         JsonArray all = [];
         foreach (IGrouping<string, PricedPiece> same in
             _pieces.GroupBy(each => Time(each.Period.Window.From)))
         {
             JsonArray dimensions = new(
             [
-                .. from each in same.SelectMany(piece => Measure(piece, sumsMs))
+                .. from each in same.SelectMany(piece => Measure(piece, sums))
                    group each.Volume by each.Type into type
                    select new JsonObject { ["type"] = type.Key, ["volume"] = type.Sum() },
             ]);
@@ -147,13 +147,15 @@ internal sealed class OutgoingPeriods
         && _price?.Lines.Any(each => each.From == piece.Period.Window.From) == false;
 
     private IEnumerable<(string Type, decimal Volume)> Measure(
-        PricedPiece piece, Dictionary<(Activity, bool), long> sumsMs)
+        PricedPiece piece, Dictionary<(Activity, bool), (long Ms, decimal Hours)> sums)
     {
-        // Each volume is a difference of rounded sums, so that the errors do not add up.
+        // Each volume is a difference of rounded sums, so that the errors do not add up. It is
+        // never zero, because the shortest time can cost a whole billing step.
         (TimeWindow window, Activity activity, long energyWh, _) = piece.Period;
-        long beforeMs = sumsMs.GetValueOrDefault((activity, piece.IsTimePriced));
-        long afterMs = beforeMs + window.Until.UnixMs - window.From.UnixMs;
-        sumsMs[(activity, piece.IsTimePriced)] = afterMs;
+        (long ms, decimal written) = sums.GetValueOrDefault((activity, piece.IsTimePriced));
+        ms += window.Until.UnixMs - window.From.UnixMs;
+        decimal hours = Math.Max(Hours(ms) - written, Hours(1));
+        sums[(activity, piece.IsTimePriced)] = (ms, written + hours);
         if (activity is Activity.Charging or Activity.Unbilled || energyWh > 0)
         {
             yield return ("ENERGY", energyWh / 1_000m);
@@ -167,7 +169,7 @@ internal sealed class OutgoingPeriods
                 Activity.Parking => "PARKING_TIME",
                 _ => "TIME",
             };
-            yield return (type, Hours(afterMs) - Hours(beforeMs));
+            yield return (type, hours);
         }
 
         if (DependsOnPower)

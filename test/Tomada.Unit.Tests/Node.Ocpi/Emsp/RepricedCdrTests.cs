@@ -87,6 +87,23 @@ public sealed class RepricedCdrTests : IAsyncLifetime
                 pause.Items("dimensions").Single().Number("volume"), pause.Text("tariff_id")));
     }
 
+    [Fact]
+    public void A_moment_of_parking_has_a_volume_because_it_can_cost_a_whole_step()
+    {
+        Timestamp start = _node.Ledger.Now();
+        ReportedPeriods periods = ReportedPeriods.Of(
+            start,
+            [At(60_000, 300), At(60_034, 300), At(120_000, 600), At(120_141, 600)]);
+        OwedCharge charge = ChargeOf(new(null, EmspNode.Tariff), periods);
+
+        Assert.DoesNotContain(
+            Check("2.2.1", charge, charge.Cdr.Total).Items("charging_periods")
+                .Select(each => each.Child("dimensions", "type", "PARKING_TIME").Number("volume")),
+            volume => volume == 0);
+
+        TimedReading At(int ms, long wh) => new(new(start.UnixMs + ms), wh);
+    }
+
     private static string IdOf(OwedCharge charge) =>
         OutgoingIds.Of(Operator, $"tariff/{charge.Cdr.Tariff}");
 
