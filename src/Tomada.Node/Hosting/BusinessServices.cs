@@ -262,7 +262,9 @@ internal sealed class BusinessServices : IAsyncDisposable
             Ledger.Self, new DeviceStore(Store), car => Devices?.Registry.Names.Of(car),
             car => Devices?.Timeline.TripsOf(car) ?? [], Emsp, Cpo.Store, Store.Gaps);
         Keeper = new Bookkeeper(
-            Ledger, Emsp.Bills, () => Records.In(ReadHistory()), () => Agreements.Books);
+            Ledger, Emsp.Bills,
+            () => Records.In(ReadHistory()) with { Credits = () => Agreements.Credits },
+            () => Agreements.Books);
         Keeper.AddWorkers(Tasks);
         Bills = new DriverBills(Ledger, Keeper, Store.Gaps.LostBeforeMs);
         new LostMonth(Ledger, Store, Emsp, Bills).AddWorkers(Tasks);

@@ -1,10 +1,12 @@
 using System.Globalization;
+using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 using static Tomada.Billing.Tests.World.SimulatedNetwork;
 
@@ -135,6 +137,43 @@ public sealed class JournalTests : IAsyncDisposable
 
         JournalMonths months = _world.MonthsOf(CpoId);
         Assert.Equal(1_000, Cents((await months.SumAsync(months.Current, true, Stop)).Payments));
+    }
+
+    /// <summary>The rule: a month has the same lines, however late the node books them.</summary>
+    [Theory]
+    [InlineData(400)]
+    [InlineData(0)]
+    public async Task A_credit_that_is_found_with_its_charge_keeps_its_month(int left)
+    {
+        await _world.OpenAsync();
+        CpoSession sold = await _world.ChargeAsync(Payer.Member, 4);
+        await _world.PassAsync(TimeSpan.FromDays(6));
+        await _world.PassAsync(TimeSpan.FromDays(3));
+        await _world.PassAsync(TimeSpan.FromHours(1));
+        Assert.True(_world.Submit(CpoId, new CreditCdr(sold.Cdr!.Value, new(left, Currency.Brl))));
+        await _world.PassAsync(TimeSpan.FromMinutes(2));
+        await _world.PassAsync(TimeSpan.FromDays(2));
+        foreach (CompanyId company in (CompanyId[])[CpoId, EmspId])
+        {
+            string[] booked = await ListAsync(company);
+            using (SqliteConnection db = SqliteFiles.Connect(
+                Path.Combine(_world.Network.NodeOf(company).Folder, "drivers.db"),
+                SqliteOpenMode.ReadWrite))
+            {
+                db.RunScript("DELETE FROM journal WHERE account > 2; DELETE FROM journal_places");
+            }
+
+            Assert.Equal(2, booked.Length);
+            Assert.Equal(booked, await ListAsync(company));
+        }
+
+        async Task<string[]> ListAsync(CompanyId company) =>
+        [
+            .. (await _world.ExportAsync(company, s_november))
+                .Concat(await _world.ExportAsync(company, s_november.Plus(1)))
+                .Where(each => each["account"] is "MEMBERS" or "PURCHASES")
+                .Select(each => string.Join(' ', each.Values)),
+        ];
     }
 
     private static DateOnly DayOf(Timestamp time) =>

@@ -337,7 +337,8 @@ internal sealed class Bookkeeper(
         List<Action<BillRows>> writes = changed.ConvertAll<Action<BillRows>>(each => rows =>
         {
             Timestamp at = isFound ? each.Item.StartedAt : ledger.Now();
-            booking.Book(rows.Journal, each.Account, each.Item with { StartedAt = at }, at);
+            JournalItem item = each.Item with { StartedAt = at };
+            booking.Book(rows.Journal, each.Account, item, [(at, item)]);
         });
         await WriteAsync(
             isFound ? [.. writes, rows => rows.Journal.SetPlace(Settled, reason)] : writes, ct);

@@ -30,15 +30,11 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
         foreach (CompanyCharge charge in charges
             .Where(each => each.Emsp == sources.Self || each.Evse.Company == sources.Self))
         {
-            (ChargeRole role, AmountDue? sale, AmountDue? purchase) =
-                ChargeAmounts.Of(charge, sources.Self);
-            if ((sale?.Account == JournalAccount.Members ? sale : purchase) is { } due)
+            ChargeRole role = ChargeAmounts.Of(charge, sources.Self).Role;
+            if (Describe(charge) is var (account, item))
             {
-                JournalItem item = JournalItem.Of(charge, role, due) with
-                {
-                    Location = sources.NamePlace(charge).Location,
-                };
-                writes.Add(rows => Book(rows, due.Account, item, charge.RecordedAt ?? now));
+                List<(Timestamp At, JournalItem Item)> past = ListPast(charge, item);
+                writes.Add(rows => Book(rows, account, item, past));
             }
 
             if (charge.Type != ChargeType.AdHoc)
@@ -54,18 +50,52 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
         return rows => writes.ForEach(write => write(rows.Journal));
     }
 
-    /// <summary>An item's first line has the time of its record, so that it gets the same day
-    /// whenever it is found.</summary>
-    public void Book(JournalRows rows, JournalAccount account, JournalItem item, Timestamp issued)
+    /// <summary>Books an item. Its first lines have the times of its past, so that they get the
+    /// same days whenever it is found.</summary>
+    public void Book(
+        JournalRows rows, JournalAccount account, JournalItem item,
+        List<(Timestamp At, JournalItem Item)> past)
     {
         try
         {
-            rows.Book(account, item, rows.FindLast(account, item.Id) is null ? issued : now, _days);
+            foreach ((Timestamp at, JournalItem then) in
+                rows.FindLast(account, item.Id) is null ? past : [(now, item)])
+            {
+                rows.Book(account, then, at, _days);
+            }
         }
         catch (StoreCorruptException)
         {
             // The export of that line's month reports the damage.
         }
+    }
+
+    private (JournalAccount Account, JournalItem Item)? Describe(CompanyCharge charge)
+    {
+        (ChargeRole role, AmountDue? sale, AmountDue? purchase) =
+            ChargeAmounts.Of(charge, sources.Self);
+        if ((sale?.Account == JournalAccount.Members ? sale : purchase) is not { } due)
+        {
+            return null;
+        }
+
+        JournalItem item = JournalItem.Of(charge, role, due);
+        return (due.Account, item with { Location = sources.NamePlace(charge).Location });
+    }
+
+    private List<(Timestamp At, JournalItem Item)> ListPast(CompanyCharge charge, JournalItem item)
+    {
+        if (charge is not { Original: not null, RecordedAt: { } recordedAt })
+        {
+            return [(charge.RecordedAt ?? now, item)];
+        }
+
+        IEnumerable<IssuedCredit> credits = charge.Adjusted > 0
+            ? sources.Credits().Where(each => each.Terms.Charge == item.Charge)
+            : [];
+        return PastAmounts
+            .List(charge, recordedAt, new ChargeFinder(sources).FindDispute(item.Charge), credits)
+            .ConvertAll(each => (each.At, Describe(each.Charge)!.Value.Item));
     }
 
     /// <summary>Counts a session by its newest CDR, so that a sale needs no record of the CPO. That

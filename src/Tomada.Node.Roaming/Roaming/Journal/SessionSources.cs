@@ -28,6 +28,9 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
 
     public IReadOnlyList<DataGap> Gaps { get; init; } = [];
 
+    /// <summary>Lists the credits outside the ledger that the company gave or got.</summary>
+    public Func<IEnumerable<IssuedCredit>> Credits { get; init; } = () => [];
+
     /// <summary>Returns the car that reserved a trip, or null.</summary>
     public Func<TripId, string?> CarOf { get; init; } = _ => null;
 
