@@ -518,6 +518,8 @@ newNetwork('Aratu')('guests get a link to the payment provider, until the locati
     await page.reload();
     await button(page, 'Change plan').click();
     await page.getByRole('dialog').getByLabel('Plan').selectOption('Guests');
+    // A refresh must not undo the choice.
+    await (await page.waitForResponse(/\/v1\/ocpi$/)).finished();
     await confirm(page, 'Change plan');
     await expect(page.getByRole('region', { name: 'Guests' })).toContainText('Plan: Guests');
     await glance(page, 'a payment provider');

@@ -15,7 +15,9 @@
     ? each.drivers.includes(holder.driver)
     : 'card' in holder && each.cards.includes(holder.card)))?.name ?? '');
   // Several drivers can have different plans, so none is preselected for them.
-  let chosen = $derived('drivers' in holder ? null : current);
+  const preselected = $derived('drivers' in holder ? null : current);
+  // It depends only on a string, so a refresh does not undo the choice.
+  let chosen = $derived(preselected);
   // The default plan does not apply to payment providers and roaming partners.
   const usual = $derived(
     'driver' in holder && connectionIn(holder.driver) ? undefined : plans.find((each) => each.isDefault));

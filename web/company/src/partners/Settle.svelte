@@ -13,7 +13,9 @@
   const whole = $derived(Math.abs(payment.total.amount));
   const isRefund = $derived(payment.total.amount < 0);
   const openLabel = $derived($t(isRefund ? 'settle.refund' : 'settle'));
-  let typed = $derived(decimalDigits(whole - Math.abs(payment.setOff?.amount ?? 0), exponent(currency)));
+  // A string stays equal across refreshes, so they do not undo an edit.
+  const due = $derived(decimalDigits(whole - Math.abs(payment.setOff?.amount ?? 0), exponent(currency)));
+  let typed = $derived(due);
   const amount = $derived(parseAmount(typed, currency));
   const isValid = $derived(amount !== null && amount <= whole);
 

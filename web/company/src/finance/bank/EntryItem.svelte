@@ -22,8 +22,10 @@
     day: entry.day === null ? '—' : dayOf(entry.day, $language),
   }));
   const suggested = $derived(entry.suggestions.length === 1 ? entry.suggestions[0]?.references : []);
+  // A string stays equal across refreshes, so they do not undo a choice.
+  const preselected = $derived(match ? match.reference : suggested?.join('\n') ?? '');
   // The order matters: the last payment gets what the others leave.
-  let chosen = $derived(match ? [match.reference] : suggested ?? []);
+  let chosen = $derived(preselected === '' ? [] : preselected.split('\n'));
 
   function toggle(reference: string) {
     const others = chosen.filter((each) => each !== reference);
