@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.CommandLine;
 using System.Text;
 using Tomada.Cli.Commands;
@@ -12,6 +13,7 @@ internal static class InProcessCommand
     private static readonly AsyncLocal<StringBuilder?> s_errors = new();
     private static readonly Lock s_parsing = new();
     private static RootCommand? s_commands;
+    private static ConcurrentQueue<string?>? s_listener;
 
     /// <summary>
     /// Returns whether a command behaves here as in its own process. It must end by itself, and
@@ -40,7 +42,34 @@ internal static class InProcessCommand
         return new Ended(exitCode, $"{output}".TrimEnd('\n'), $"{errors}".TrimEnd('\n'));
     }
 
+    /// <summary>Returns what the process, such as a node in it, writes to standard output during
+    /// some work. Replacing <see cref="Console.Out"/> instead would take the commands' output.
+    /// </summary>
+    public static async Task<string> ReadConsoleAsync(Func<Task> work)
+    {
+        ConcurrentQueue<string?> text = new();
+        RouteConsole();
+        Assert.Null(Interlocked.CompareExchange(ref s_listener, text, null));
+        try
+        {
+            await work();
+            return string.Concat(text);
+        }
+        finally
+        {
+            Volatile.Write(ref s_listener, null);
+        }
+    }
+
     public static ParseResult Parse(string[] arguments)
+    {
+        lock (s_parsing)
+        {
+            return RouteConsole().Parse(arguments);
+        }
+    }
+
+    private static RootCommand RouteConsole()
     {
         lock (s_parsing)
         {
@@ -52,7 +81,7 @@ internal static class InProcessCommand
                 s_commands = CommandTree.Create();
             }
 
-            return s_commands.Parse(arguments);
+            return s_commands;
         }
     }
 
@@ -69,6 +98,12 @@ internal static class InProcessCommand
             if (command.Value is { } text)
             {
                 text.Append(value);
+                return;
+            }
+
+            if (command == s_output && Volatile.Read(ref s_listener) is { } listener)
+            {
+                listener.Enqueue(value);
                 return;
             }
 

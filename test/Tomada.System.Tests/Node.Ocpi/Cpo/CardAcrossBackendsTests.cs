@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Tomada.Api.Control;
@@ -20,12 +19,8 @@ public class CardAcrossBackendsTests
     [Fact]
     public async Task A_card_of_one_backend_charges_at_another_and_its_ID_stays_private()
     {
-        TextWriter console = Console.Out;
-        using StringWriter log = new(CultureInfo.InvariantCulture);
-        Console.SetOut(log);
-        TextWriter synchronized = Console.Out;
         StringBuilder published = new();
-        try
+        string log = await InProcessCommand.ReadConsoleAsync(async () =>
         {
             await using OcpiWorld world = await OcpiWorld.StartAsync(
                 configure: config => config with { Log = new LogConfig(LogThreshold.Debug) });
@@ -34,18 +29,9 @@ public class CardAcrossBackendsTests
             {
                 await CollectAsync(node, published);
             }
-        }
-        finally
-        {
-            Console.SetOut(console);
-        }
+        });
 
-        lock (synchronized)
-        {
-            published.Append(log.GetStringBuilder());
-        }
-
-        string text = published.ToString();
+        string text = published + log;
         Assert.Contains("The backend is online", text, StringComparison.Ordinal);
         Assert.Contains("ReportCharge", text, StringComparison.OrdinalIgnoreCase);
         Assert.Contains("/authorize", text, StringComparison.Ordinal);
