@@ -12,7 +12,7 @@ public sealed class CarTests : IAsyncLifetime
 {
     private const int DriveFactor = 600;
 
-    private readonly OutsideNetwork _network = new() { IsSimulated = true, IsInProcess = true };
+    private readonly OutsideNetwork _network = new() { IsSimulated = true };
     private int _rulesVersion = 1;
 
     private Company A => _network.A;
@@ -35,7 +35,7 @@ public sealed class CarTests : IAsyncLifetime
         ScriptEnded reserved = await car.ScriptAsync([
             "# Three companies on one road",
             "plan salvador recife --via maceio --arrival 20% --payload 150 --temperature 32 "
-                + "--prefer br-bbb --price-max 900 --plans 1",
+                + "--speed-max 80 --prefer br-bbb --price-max 900 --plans 1",
             "expect plans = 1",
             "expect NOT_FOUND plan salvador recife --price-max 1",
             "plan salvador recife --reserve 12%   # the best plan is number 1",
