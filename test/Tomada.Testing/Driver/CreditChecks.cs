@@ -67,6 +67,7 @@ internal static class CreditChecks
     /// <summary>
     /// Returns what the creditor surely loses if the debtor never pays again: the charges that are
     /// not netted, and its net claims in unpaid periods, as far as no other creditor shares them.
+    /// Before edition 4, netting kept no record of those claims, and freed the creditor's limit.
     /// </summary>
     private static long AtRisk(
         DebtModel model, CompanyId debtor, CompanyId creditor, Currency currency)
@@ -76,6 +77,7 @@ internal static class CreditChecks
         foreach (var open in model.Payments
             .Where(each => each.Payment.From == debtor && each.Payment.Amount.Currency == currency)
             .Where(each => each.Payment is { IsOpen: true, Kind: null })
+            .Where(each => each.Period > model.LastOldPeriod)
             .GroupBy(each => each.Period, each => each.Payment.Amount.Amount))
         {
             long toOthers = model.Charges

@@ -15,6 +15,9 @@ internal sealed class DebtModel
 
     public List<ModelCharge> Charges { get; } = [];
 
+    /// <summary>The last period that an edition without the guarantees has netted.</summary>
+    public int LastOldPeriod { get; private set; }
+
     /// <summary>Every payment as it was last published, also of periods that left the state.
     /// </summary>
     public IEnumerable<(int Period, Payment Payment)> Payments =>
@@ -46,6 +49,7 @@ internal sealed class DebtModel
             }
         }
 
+        LastOldPeriod = isGuaranteed ? LastOldPeriod : _lastClosed;
         foreach (Period period in block.After.Periods.Values.Where(x => !x.Payments.IsEmpty))
         {
             _periods[period.Number] = period;
