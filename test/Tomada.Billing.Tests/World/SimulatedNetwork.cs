@@ -164,6 +164,7 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
                 session?.Id.ToString())
             {
                 Origin = session is null ? null : findOrigin(session),
+                HasParkingNote = session is { Report.MayHaveParked: true, Note: not null },
                 State = $"{session?.State} {session?.Stop}",
             });
     }
