@@ -193,7 +193,10 @@ internal sealed class ParkingWatch(
         }
         else if (!ReferenceEquals(status, first))
         {
-            flow.Leave(ended, flow.Orders.WasAskedOnce(status) ? first.Since : ended.ParkedUntil);
+            // A station that boots or reconnects repeats its status, however old that is.
+            bool isSecond = flow.Orders.WasAskedOnce(status)
+                && clock.BootedAt <= first.HeardAt && parts.Contact.ConnectedAt <= first.HeardAt;
+            flow.Leave(ended, isSecond ? first.Since : ended.ParkedUntil);
         }
     }
 }

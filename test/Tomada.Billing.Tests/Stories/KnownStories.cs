@@ -163,6 +163,8 @@ internal static class KnownStories
                 ClockJump = 3_600,
                 Times = new() { [ClockJumps] = 5 },
             }),
+        ["the status after a boot does not show when a car left"] =
+            OutsideStories.Create(285_506_899) with { Seed = 285_506_899 },
         ["the next car does not continue the parking of one that left silently"] = Tell(
             Protocol.Ocpp201,
             Create([s_charging], LeavesSilently),
