@@ -82,6 +82,8 @@ test('a page whose node is killed goes on with another company, and comes back',
   await expect(row.first()).toBeVisible();
   await row.first().click();
   await expect(page).toHaveURL(new RegExp(id));
+  // The list has such a mark in each row, and can stay for a moment after the URL has changed.
+  await expect(page.getByText('Verified in your browser')).toHaveCount(1);
   await expect(page.getByText('Verified in your browser')).toBeVisible();
 
   // Its files come from there as well.
