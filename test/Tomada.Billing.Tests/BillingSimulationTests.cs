@@ -119,11 +119,7 @@ public sealed class BillingSimulationTests
         // A small run has room for one held session, and for one session's amount.
         (int sessions, long due) = (all.Sum(x => x.Sessions), all.Sum(x => x.Cents.Due));
         Assert.InRange(all.Sum(x => x.Held), 0, Math.Max(1, sessions / 1_000));
-
-        // A search's few random stories can have any share of parking that nobody can measure.
-        long noted = s_seed is null ? 0 : all.Sum(x => x.NotedCents);
-        Assert.InRange(
-            due - noted - all.Sum(x => x.Cents.Billed), 0, due / Math.Clamp(sessions, 1, 200));
+        Assert.InRange(due - all.Sum(x => x.Cents.Billed), 0, due / Math.Clamp(sessions, 1, 200));
     }
 
     [Theory]

@@ -19,9 +19,6 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
     /// <summary>The true amount, and the part of it that was billed without staff.</summary>
     public (long Due, long Billed) Cents { get; init; }
 
-    /// <summary>What is not billed of the sessions that have a note about their parking.</summary>
-    public long NotedCents { get; init; }
-
     /// <summary>Plays a story on a new network, and checks the bills.</summary>
     public static async Task<StoryResult> RunAsync(Story story, VirtualTime? time = null)
     {
@@ -49,8 +46,6 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
             Cents = (
                 all.Sum(each => each.Due),
                 all.Sum(each => Math.Min(each.Due, bills[each].Sum(bill => bill.Cents ?? 0)))),
-            NotedCents = all.Where(each => bills[each].Any(bill => bill.HasParkingNote))
-                .Sum(each => Math.Max(0, each.Due - bills[each].Sum(bill => bill.Cents ?? 0))),
         };
 
     private static async Task<StoryResult> CheckAsync(

@@ -19,9 +19,6 @@ internal sealed record Bill(
     /// <summary>The session's state at the CPO. It only explains a failure.</summary>
     public string State { get; init; } = "";
 
-    /// <summary>Whether staff see that some of its parking could not be measured.</summary>
-    public bool HasParkingNote { get; init; }
-
     public override string ToString() =>
         $"driver {Driver}, EVSE {Evse}, {Start:dd HH:mm:ss}, {Wh} Wh: "
         + (Cents is null ? $"no CDR, {State}" : $"billed {Cents}")

@@ -164,7 +164,6 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
                 session?.Id.ToString())
             {
                 Origin = session is null ? null : findOrigin(session),
-                HasParkingNote = session is { Report.MayHaveParked: true, Note: not null },
                 State = $"{session?.State} {session?.Stop}",
             });
     }
