@@ -107,7 +107,9 @@ public class LateHolderTests
         (LegId leg, Timestamp from) = Reserve(world, seenMinutes: hasCome ? 30 : -90);
         await LapseAsync(world);
         await world.SettleAsync();
-        await SendCdrAsync(world, from.Plus(TimeSpan.FromHours(hasCome ? 0 : 2)));
+        await SendCdrAsync(world, from.Plus(TimeSpan.FromHours(2)));
+        Assert.Equal(hasCome ? 0 : 1, world.Cpo.Store.ListFees().Count);
+        await (hasCome ? SendCdrAsync(world, from) : Task.CompletedTask);
 
         string notice = Assert.Single(await ListNoticesAsync(world, CpoLimits.FeeCreditDelayMax));
         Assert.Contains($"Ask {CpoWorld.Home} to dispute {leg}", notice);
