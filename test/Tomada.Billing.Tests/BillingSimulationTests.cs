@@ -14,6 +14,9 @@ public sealed class BillingSimulationTests
     private const int StoriesPerProgress = 250;
     private const int ShrunkMax = 5;
 
+    // In a small random sample, one long stay that cannot be measured decides the billed share.
+    private const int SearchStoriesMin = 60;
+
     private static readonly long? s_seed = ReadSetting("TOMADA_BILLING_SEED");
 
     private static readonly string s_protocols =
@@ -114,7 +117,9 @@ public sealed class BillingSimulationTests
     [MemberData(nameof(Parts))]
     public async Task Ordinary_sessions_are_billed_without_staff(int part)
     {
-        StoryResult[] all = await PlayAsync(part, OrdinaryStories.Create);
+        bool isSearch = s_seed is not null && SeedsOf(part).Count > 1;
+        StoryResult[] all =
+            await PlayAsync(part, OrdinaryStories.Create, isSearch ? SearchStoriesMin : 0);
 
         // A small run has room for one held session, and for one session's amount.
         (int sessions, long due) = (all.Sum(x => x.Sessions), all.Sum(x => x.Cents.Due));
@@ -161,9 +166,11 @@ public sealed class BillingSimulationTests
         s_seed ?? (part * Stories),
         ReadSetting("TOMADA_BILLING_STORIES") ?? (s_seed is not null ? 1 : Stories));
 
-    private static async Task<StoryResult[]> PlayAsync(int part, Func<long, Story> create)
+    private static async Task<StoryResult[]> PlayAsync(
+        int part, Func<long, Story> create, int countMin = 0)
     {
         (long first, long count) = SeedsOf(part);
+        count = Math.Max(count, countMin);
         List<(Protocol Protocol, StoryResult Result)> results = [];
         List<long> failed = [];
         for (long seed = first; seed < first + count; seed++)
