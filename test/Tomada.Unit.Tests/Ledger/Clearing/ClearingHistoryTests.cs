@@ -194,6 +194,14 @@ public class ClearingHistoryTests
         }
 
         world.AppendAt(world.State.Time.Plus(TimeSpan.FromDays(3)));
+        CloseAndPay(world);
+
+        // A refund waits until its charge has been paid, so it may need another period.
+        CloseAndPay(world);
+    }
+
+    private static void CloseAndPay(LedgerWorld world)
+    {
         world.Submit(LedgerWorld.A, new ClosePeriod(world.State.Periods.Keys.Last()));
         // Where the rules set a period length, the period ends only when that is over.
         world.AppendAt(world.State.Time.Plus(TimeSpan.FromHours(1)));
