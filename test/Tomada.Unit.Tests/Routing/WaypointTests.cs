@@ -25,29 +25,14 @@ public class WaypointTests
 
     [Fact]
     public void A_stay_at_the_charger_adds_only_what_exceeds_the_charging() =>
-        Gen.Select(Gen.Int[80, 150], Gen.Int[7, 60], Gen.Int[1, 2_880]).Sample((km, kw, minutes) =>
+        Gen.Select(Gen.Int[80, 150], Gen.Int[7, 60], Gen.Int[1, 2_880]).Sample(CheckStay);
+
+    [Fact]
+    public void A_stay_about_as_long_as_the_charging_leaves_the_reserve() =>
+        Gen.Select(Gen.Int[80, 150], Gen.Int[7, 60], Gen.Int[-7, 1]).Sample((km, kw, longer) =>
         {
-            TripPlanner planner = Row(km, kw);
-            TimeSpan stay = TimeSpan.FromMinutes(minutes);
-            TripQuery straight = Worlds.Query(2, 100 + (km * 5));
-            TripQuery trip = straight with { Vias = [new(Worlds.Id(1), stay)] };
-            TripPlan plan = Best(planner, trip, s_free);
-            (PlanStop stop, PlanVia via) = (Assert.Single(plan.Stops), plan.Vias[0]);
-
-            Timestamp parked = trip.Departure.Plus(plan.DrivingTime + stay + RoutingLimits.PlugOut);
-            Assert.Equal(
-                Math.Max(parked.UnixMs, Best(planner, straight, s_free).Arrival.UnixMs),
-                plan.Arrival.UnixMs);
-            Assert.Equal((stop.Arrival, stop.Arrival.Plus(stay)), (via.Arrival, via.Departure));
-            Assert.True(stop.Departure > via.Departure && stop.Departure > stop.ChargeUntil);
-            Assert.True(stop.Window.From < stop.ChargeFrom && stop.ChargeUntil < stop.Window.Until);
-            Assert.True(minutes > 600 || stop.Departure < stop.Window.Until);
-
-            ReservedStop reserved =
-                new(stop.Evse, stop.Window, stop.EnergyWh, stop.DepartureSocPermille, 1);
-            RestOfTrip rest = planner.Check(new(trip, [reserved], trip.Departure), s_free, out _)!;
-            Assert.Null(rest.Problem);
-            Assert.InRange(rest.Arrival!.Value.Since(plan.Arrival).TotalMinutes, -1, 1);
+            PlanStop stop = Assert.Single(Best(Row(km, kw), Straight(km), s_free).Stops);
+            CheckStay(km, kw, (int)stop.ChargeUntil.Since(stop.Arrival).TotalMinutes + longer);
         });
 
     [Fact]
@@ -73,6 +58,39 @@ public class WaypointTests
         Assert.False(stop.Window.Overlaps(taken));
         Assert.Equal(plan.Vias[0].Departure.Plus(RoutingLimits.PlugOut), stop.Departure);
     }
+
+    private static void CheckStay(int km, int kw, int minutes)
+    {
+        TripPlanner planner = Row(km, kw);
+        TimeSpan stay = TimeSpan.FromMinutes(minutes);
+        TripQuery trip = Straight(km) with { Vias = [new(Worlds.Id(1), stay)] };
+        TripPlan plan = Best(planner, trip, s_free);
+        (PlanStop stop, PlanVia via) = (Assert.Single(plan.Stops), plan.Vias[0]);
+
+        // A car that has enough when the stay ends does not wait for a stop's usual extra charge.
+        TripPlan straight = Best(planner, Straight(km), s_free);
+        Timestamp parked = trip.Departure.Plus(plan.DrivingTime + stay + RoutingLimits.PlugOut);
+        bool skipsExtra = plan.EnergyWh < straight.EnergyWh;
+        Assert.Equal(
+            skipsExtra ? parked.UnixMs : Math.Max(parked.UnixMs, straight.Arrival.UnixMs),
+            plan.Arrival.UnixMs);
+        Assert.InRange(plan.ArrivalSocPermille, trip.ReserveSocPermille, 1000);
+        double possibleWh = stop.ChargeUntil.Since(stop.ChargeFrom).TotalHours * kw * 1_000;
+        Assert.InRange(stop.EnergyWh, 1, possibleWh + 1);
+
+        Assert.Equal((stop.Arrival, stop.Arrival.Plus(stay)), (via.Arrival, via.Departure));
+        Assert.True(stop.Departure > via.Departure && stop.Departure > stop.ChargeUntil);
+        Assert.True(stop.Window.From < stop.ChargeFrom && stop.ChargeUntil < stop.Window.Until);
+        Assert.True(minutes > 600 || stop.Departure < stop.Window.Until);
+
+        ReservedStop reserved =
+            new(stop.Evse, stop.Window, stop.EnergyWh, stop.DepartureSocPermille, 1);
+        RestOfTrip rest = planner.Check(new(trip, [reserved], trip.Departure), s_free, out _)!;
+        Assert.Null(rest.Problem);
+        Assert.InRange(rest.Arrival!.Value.Since(plan.Arrival).TotalMinutes, -1, 1);
+    }
+
+    private static TripQuery Straight(int km) => Worlds.Query(2, 100 + (km * 5));
 
     private static TripPlanner Row(int km, int powerKw) => new World(
         Worlds.Graph(3, Enumerable.Range(0, 2).Select(
