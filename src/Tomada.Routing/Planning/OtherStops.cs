@@ -33,8 +33,14 @@ internal sealed class OtherStops
         {
             if (at.Charge is not null)
             {
-                PlanStop stop = plan.Stops[^(stops.Count + 1)];
-                stops.Add(stop with { Others = others.For(at, next, late, windowUntil) });
+                int index = plan.Stops.Length - stops.Count - 1;
+                PlanStop stop = plan.Stops[index];
+
+                // The plan's windows have more slack than those in the search's labels.
+                long windowFromMs =
+                    index == 0 ? parent.WindowFromMs : plan.Stops[index - 1].Window.Until.UnixMs;
+                stops.Add(
+                    stop with { Others = others.For(at, next, late, windowFromMs, windowUntil) });
                 windowUntil = stop.Window.From;
                 TimeSpan spare = stop.Window.Until.Since(stop.ChargeUntil)
                     - RoutingLimits.SlackBefore;
@@ -54,9 +60,10 @@ internal sealed class OtherStops
     /// <param name="stop">The stop, charged.</param>
     /// <param name="next">Where the car comes then.</param>
     /// <param name="late">How much later it may be there.</param>
+    /// <param name="windowFromMs">The earliest start of a window.</param>
     /// <param name="windowUntil">When the next stop's window begins; null: there is none.</param>
     private ImmutableArray<OtherStop> For(
-        Label stop, Label next, TimeSpan late, Timestamp? windowUntil)
+        Label stop, Label next, TimeSpan late, long windowFromMs, Timestamp? windowUntil)
     {
         Label before = stop.Parent!.Parent!;
         (int number, int at) = _journey.Of(stop.State);
@@ -86,7 +93,7 @@ internal sealed class OtherStops
         [
             .. ways.Where(each => each.SoonestMs <= latestMs).OrderBy(each => each.SoonestMs)
                 .Take(RoutingLimits.OtherStopsMax * 4)
-                .SelectMany(each => Serve(each.Way, before, next))
+                .SelectMany(each => Serve(each.Way, windowFromMs, next))
                 .Where(other => other.Later <= late
                     && (windowUntil is not { } until || other.Window.Until <= until))
                 .OrderBy(other => other.Later).ThenBy(other => other.Evse)
@@ -137,14 +144,14 @@ internal sealed class OtherStops
             : long.MaxValue, way);
     }
 
-    private IEnumerable<OtherStop> Serve(Way way, Label before, Label next)
+    private IEnumerable<OtherStop> Serve(Way way, long windowFromMs, Label next)
     {
         TimeSpan charging = way.Option.Curve.TimeBetween(way.ArrivalWh, way.DepartureWh);
         foreach (EvseId evse in way.Option.Evses.Where(each => !_used.Contains(each))
             .TakeWhile((_, index) => index == 0 || !_journey.Budget.IsSpent))
         {
             if (_journey.FindSlot(
-                way.ArrivalMs, way.ParkedMs, before.WindowFromMs, charging,
+                way.ArrivalMs, way.ParkedMs, windowFromMs, charging,
                 _journey.View.Busy(evse)) is not { } slot)
             {
                 continue;

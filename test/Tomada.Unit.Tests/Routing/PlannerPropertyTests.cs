@@ -34,7 +34,7 @@ public class PlannerPropertyTests
                 Assert.All(found.Plans, plan => RequireRules(world, plan, busy));
             }
         },
-        iter: 400);
+        iter: 3_000);
 
     /// <summary>
     /// A slow plug in town, a fast one a quarter of an hour on: the car is there while the first
