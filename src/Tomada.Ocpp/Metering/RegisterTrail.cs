@@ -271,6 +271,6 @@ internal sealed record RegisterTrail(
 
     private static RegisterPoint InWh(RegisterPoint kwh) => kwh with { Wh = kwh.Wh * WhPerKwh };
 
-    private static string MayHaveReset(RegisterRun run) =>
+    internal static string MayHaveReset(RegisterRun run) =>
         $"The meter fell from {Show(run.Last.Wh)} and then rose again. It may have been reset.";
 }

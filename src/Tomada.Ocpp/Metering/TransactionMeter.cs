@@ -170,7 +170,19 @@ internal sealed record TransactionMeter(
         // A transaction that has outlasted a reboot can have counted on from zero.
         bool isNewCount = finalWh < run.First.Wh && withValue.Doubt is null;
         bool hasRebooted = Bounds().HasRebooted(run.Last.At, Reboots.Append(until).Max());
-        return isPowerCut || (hasRebooted && !isNewCount) ? before.FinishAt(until, null) : null;
+        if (!isPowerCut && (!hasRebooted || isNewCount))
+        {
+            return null;
+        }
+
+        // A saved value does not rise, so a low one that did may be a count from zero after all.
+        MeterResult result = before.FinishAt(until, null);
+        bool hasRisen = trail.Aside is { } aside && aside.Last.Wh < finalWh
+            && Bounds().HasRebooted(run.Last.At, aside.First.At);
+        bool isLow = finalWh <= Bounds().MostWh(run.Last.At, until);
+        EnergyDoubt reset = new(
+            RegisterTrail.MayHaveReset(run), Claim(result.EnergyWh + finalWh.Value));
+        return hasRisen && isLow ? result with { Doubt = result.Doubt ?? reset } : result;
     }
 
     private MeterResult FinishAt(DateTimeOffset until, decimal? stopWh)

@@ -72,20 +72,17 @@ public sealed class MeteringPropertyTests
         }, iter: Iterations);
 
     [Fact]
-    public void A_reset_is_exact_or_in_doubt() => Gen.Select(s_charges, Gen.Int[1, 48], Gen.Bool)
-        .Where((charge, reset, _) => reset + 3 < charge.Flowed.Length
-            && charge.Register(reset) > MeterLimits.RoundingWh
-            && charge.Flowed[reset + 2] > charge.Flowed[reset + 1]
-            && charge.Flowed[reset + 2] - charge.Flowed[reset] < charge.Register(reset))
-        .Sample((charge, reset, reboots) =>
-        {
-            decimal Register(int i) =>
-                i > reset ? charge.Flowed[i] - charge.Flowed[reset] : charge.Register(i);
-            MeterResult result = charge.Run(
-                i => Register(i), Register(charge.Flowed.Length - 1),
-                rebootAfter: reboots ? reset : null);
-            Assert.True(result.EnergyWh == charge.Flowed[^1] || result.Doubt is not null);
-        }, iter: Iterations);
+    public void A_reset_is_exact_or_in_doubt() => CheckResets(s_charges, Gen.Int[1, 48]);
+
+    /// <summary>At this power and interval, each percent is 1 Wh.</summary>
+    [Fact]
+    public void A_count_from_zero_that_resembles_the_register_in_kWh_is_exact_or_in_doubt() =>
+        CheckResets(
+            from baseWh in Gen.OneOf(Gen.Const(0), Gen.Int[0, 90_000])
+            from afterWh in Gen.Int[baseWh / 1_000, (baseWh / 1_000) + 1]
+            from steps in Gen.Int[0, 2].Array[2, 4]
+            select new Charge(36_000, 10, baseWh, [60, afterWh, .. steps]),
+            Gen.Const(1));
 
     [Fact]
     public void A_saved_value_after_a_reboot_leaves_the_last_reading() => Gen.Select(
@@ -103,6 +100,19 @@ public sealed class MeteringPropertyTests
         }, iter: Iterations);
 
     [Fact]
+    public void A_low_reading_beside_a_reboot_adds_nothing_to_a_saved_value() => Gen.Select(
+        Gen.Int[20_000, 500_000], Gen.Int[1, 1_000], Gen.Int[1, 10_000], Gen.Int[2, 3])
+        .Sample((baseWh, olderWh, lowerWh, rebootAfter) =>
+        {
+            Charge charge = new(22_000, 60, baseWh, [100, 100, 0, 0]);
+            int savedWh = baseWh - olderWh;
+            MeterResult result = charge.Run(
+                i => i == 3 ? savedWh - lowerWh : charge.Register(i), savedWh,
+                rebootAfter: rebootAfter);
+            Assert.Equal((charge.Flowed[2], null), (result.EnergyWh, result.Doubt));
+        }, iter: Iterations);
+
+    [Fact]
     public void A_wrong_start_or_stop_is_exact_or_in_doubt() => Gen.Select(
         s_charges.Where(each => each.BaseWh > 10_000_000), Gen.Bool,
         Gen.OneOf(Fault.NoValue, Fault.Huge, Fault.Kwh))
@@ -112,6 +122,22 @@ public sealed class MeteringPropertyTests
             MeterResult result = charge.Run(
                 i => charge.Register(i), Corrupt(charge, last, isStart ? Fault.None : fault),
                 start: Corrupt(charge, 0, isStart ? fault : Fault.None));
+            Assert.True(result.EnergyWh == charge.Flowed[^1] || result.Doubt is not null);
+        }, iter: Iterations);
+
+    private static void CheckResets(Gen<Charge> charges, Gen<int> resets) =>
+        Gen.Select(charges, resets, Gen.Bool)
+        .Where((charge, reset, _) => reset + 3 < charge.Flowed.Length
+            && charge.Register(reset) > MeterLimits.RoundingWh
+            && charge.Flowed[reset + 2] > charge.Flowed[reset + 1]
+            && charge.Flowed[reset + 2] - charge.Flowed[reset] < charge.Register(reset))
+        .Sample((charge, reset, reboots) =>
+        {
+            decimal Register(int i) =>
+                i > reset ? charge.Flowed[i] - charge.Flowed[reset] : charge.Register(i);
+            MeterResult result = charge.Run(
+                i => Register(i), Register(charge.Flowed.Length - 1),
+                rebootAfter: reboots ? reset : null);
             Assert.True(result.EnergyWh == charge.Flowed[^1] || result.Doubt is not null);
         }, iter: Iterations);
 
