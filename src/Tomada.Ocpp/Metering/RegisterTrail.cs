@@ -83,6 +83,26 @@ internal sealed record RegisterTrail(
         return aside.HasTwo ? aside : Finish(null, origin, bounds);
     }
 
+    /// <summary>
+    /// Returns the energy if the newest readings and the stop count from zero. They must rise,
+    /// unlike a value that was saved before a power cut. Null if they do not fit such a count.
+    /// </summary>
+    public decimal? TotalIfReset(RegisterPoint stop, MeterBounds bounds)
+    {
+        if ((Aside ?? Current) is not { } run || stop.Wh <= run.First.Wh)
+        {
+            return null;
+        }
+
+        // After a reboot, readings are set aside if they resemble kWh or a saved value.
+        bool mayCountFromZero = Aside is null
+            ? run.IsFromZero()
+            : bounds.HasRebooted(Current!.Last.At, run.First.At)
+                && run.First.Wh < Current.Last.Wh
+                && run.First.Wh <= bounds.MostWh(Current.Last.At, run.First.At);
+        return mayCountFromZero && bounds.Follows(run, stop) ? run.BeforeWh + stop.Wh : null;
+    }
+
     internal static string Show(decimal wh) =>
         wh.ToString("0.###", CultureInfo.InvariantCulture) + " Wh";
 
@@ -271,6 +291,6 @@ internal sealed record RegisterTrail(
 
     private static RegisterPoint InWh(RegisterPoint kwh) => kwh with { Wh = kwh.Wh * WhPerKwh };
 
-    internal static string MayHaveReset(RegisterRun run) =>
+    private static string MayHaveReset(RegisterRun run) =>
         $"The meter fell from {Show(run.Last.Wh)} and then rose again. It may have been reset.";
 }

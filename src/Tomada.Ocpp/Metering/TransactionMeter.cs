@@ -145,8 +145,33 @@ internal sealed record TransactionMeter(
             return better with { Notes = better.Notes.Add(note) };
         }
 
-        return FinishWithoutSavedValue(until, stopWh, isPowerCut, result) ?? result;
+        result = FinishWithoutSavedValue(until, stopWh, isPowerCut, result) ?? result;
+        return stopWh is { } wh ? WithDoubtOfReset(result, new(until, wh)) : result;
     }
+
+    /// <summary>
+    /// Adds a doubt if the last readings also fit a reset, which would give more energy. The energy
+    /// stays the same, because the other explanation could overcharge.
+    /// </summary>
+    private MeterResult WithDoubtOfReset(MeterResult result, RegisterPoint stop)
+    {
+        MeterBounds bounds = Bounds();
+        long claimedWh = Claim(Walk(Recent, bounds).TotalIfReset(stop, bounds) ?? 0);
+        if (result.Doubt is not null || claimedWh <= result.EnergyWh)
+        {
+            return result;
+        }
+
+        EnergyDoubt doubt = new("The last readings may count from zero after a reset.", claimedWh);
+        return result with
+        {
+            Doubt = doubt,
+            Notes = result.Notes.Add(NoteOf(doubt, result.EnergyWh)),
+        };
+    }
+
+    private static string NoteOf(EnergyDoubt doubt, long energyWh) =>
+        $"the energy is in doubt, and {energyWh} Wh are certain. {doubt.Why}";
 
     /// <summary>
     /// Ends at the last reading before a power cut if the final value is below it. Stations save
@@ -170,19 +195,7 @@ internal sealed record TransactionMeter(
         // A transaction that has outlasted a reboot can have counted on from zero.
         bool isNewCount = finalWh < run.First.Wh && withValue.Doubt is null;
         bool hasRebooted = Bounds().HasRebooted(run.Last.At, Reboots.Append(until).Max());
-        if (!isPowerCut && (!hasRebooted || isNewCount))
-        {
-            return null;
-        }
-
-        // A saved value does not rise, so a low one that did may be a count from zero after all.
-        MeterResult result = before.FinishAt(until, null);
-        bool hasRisen = trail.Aside is { } aside && aside.Last.Wh < finalWh
-            && Bounds().HasRebooted(run.Last.At, aside.First.At);
-        bool isLow = finalWh <= Bounds().MostWh(run.Last.At, until);
-        EnergyDoubt reset = new(
-            RegisterTrail.MayHaveReset(run), Claim(result.EnergyWh + finalWh.Value));
-        return hasRisen && isLow ? result with { Doubt = result.Doubt ?? reset } : result;
+        return isPowerCut || (hasRebooted && !isNewCount) ? before.FinishAt(until, null) : null;
     }
 
     private MeterResult FinishAt(DateTimeOffset until, decimal? stopWh)
@@ -201,7 +214,7 @@ internal sealed record TransactionMeter(
                 energyWh = Math.Max(CertainWh, (long)run.CertainWh());
             }
 
-            notes.Add($"the energy is in doubt, and {energyWh} Wh are certain. {doubt.Why}");
+            notes.Add(NoteOf(doubt, energyWh));
         }
         else if (run?.Last != stop || stop is null)
         {

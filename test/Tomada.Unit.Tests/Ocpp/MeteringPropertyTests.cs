@@ -41,6 +41,13 @@ public sealed class MeteringPropertyTests
             Fault[] used = charge.BaseWh > 10_000_000
                 ? [.. faults.Select(each => each == Fault.Zero ? Fault.Lost : each)]
                 : [.. faults.Select(each => each >= Fault.Kwh ? Fault.Lost : each)];
+
+            // A value in kWh that a later count from zero can continue is the same as a reset.
+            if (charge.BaseWh / 1_000 <= charge.Flowed[^1])
+            {
+                used = [.. used.Select(each => each == Fault.Kwh ? Fault.Lost : each)];
+            }
+
             MeterResult result = charge.Run(i => Corrupt(charge, i, used[i]), charge.Register(^1));
             Assert.Equal((charge.Flowed[^1], null), (result.EnergyWh, result.Doubt));
         }, iter: Iterations);
@@ -73,6 +80,13 @@ public sealed class MeteringPropertyTests
 
     [Fact]
     public void A_reset_is_exact_or_in_doubt() => CheckResets(s_charges, Gen.Int[1, 48]);
+
+    [Fact]
+    public void A_small_register_that_is_reset_at_the_start_is_exact_or_in_doubt() => CheckResets(
+        from baseWh in Gen.Int[0, 6_000]
+        from percents in Gen.Int[0, 100].Array[3, 10]
+        select new Charge(350_000, 60, baseWh, [0, .. percents]),
+        Gen.Const(1));
 
     /// <summary>At this power and interval, each percent is 1 Wh.</summary>
     [Fact]

@@ -14,7 +14,7 @@ public sealed class MeteringTests
     [InlineData("70000 70200 70500 70600", 600)]
     [InlineData("830000 150 300 450 830500", 500)] // The readings between count from zero.
     [InlineData("4100000 150 300 4100500", 500)]
-    [InlineData("700 150 300 1200", 500)]
+    [InlineData("7000 150 300 7500", 500)]
     [InlineData("830400 830.6 830.8 830900", 500)] // The readings between are in kWh.
     [InlineData("0 0.2 0.4 500", 500)]
     [InlineData("70000 702000 704000 70500", 500)] // The readings between are in 0.1 Wh.
@@ -42,6 +42,7 @@ public sealed class MeteringTests
     [InlineData("0 400 800 1200 boot 400", 1_200)] // It also fits a count from zero.
     [InlineData("0 400 800 1200 boot 400 400", 1_200)]
     [InlineData("0 400 800 1200 boot 400 0", 1_200)]
+    [InlineData("0 100 boot 0.2 0.4", 100)]
     [InlineData("9000 9100 9200 0", 200)] // The stop has no value.
     [InlineData("9000 9100 9200 -", 200)]
     [InlineData("- 9100 9200 9300", 200)]
@@ -62,6 +63,9 @@ public sealed class MeteringTests
     [InlineData("9000 9900 9200", 900, 200)]
     [InlineData("9000 boot 9900 9200", 900, 200)] // The reboot does not explain the fall.
     [InlineData("- 9100 9900 9200", 800, 100)]
+    [InlineData("700 150 300 1200", 500, 1_200)] // The stop fits the total and the new count.
+    [InlineData("0 100 boot 1 1 3", 100, 103)] // A saved value does not rise.
+    [InlineData("9000 9400 boot 300 50 100 800", 1_200, 1_500)]
     [InlineData("0 100 0 50 250", 250, 350)]
     [InlineData("0 100 10 40 80", 100, 180)]
     [InlineData("0 1200 boot 0 1300", 1_300, 2_500)]
