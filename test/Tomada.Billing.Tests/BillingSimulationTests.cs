@@ -63,6 +63,19 @@ public sealed class BillingSimulationTests
     }
 
     [Theory]
+    [InlineData(0)]
+    [InlineData(20_000)] // More than the EVSE can deliver, so the energy is a lower bound.
+    [InlineData(900_000)]
+    public async Task The_time_before_a_fault_is_not_billed_even_if_the_energy_is_in_doubt(int wh)
+    {
+        Bill[] bills = await Task.Run(() => ScriptedStation.PlayAsync(
+            "Preparing, start, Charging, wait 30, read 200, wait 30, read 200, "
+            + $"SuspendedEV OverVoltage, wait 60, stop Other {wh}, Available"));
+
+        Assert.Equal(0, Assert.Single(bills).Cents);
+    }
+
+    [Theory]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]

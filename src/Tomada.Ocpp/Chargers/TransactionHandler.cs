@@ -321,7 +321,9 @@ internal sealed class TransactionHandler
             || (stop.IsUnexplained && SuggestsFault(counted, end));
 
         // The node takes missing readings before a fault for a power cut, and does not list them.
-        if (seemsFaulted && (end.Doubt is null || _time.HasBootedSince(counted)))
+        // A doubt that claims energy is listed whatever ended the session.
+        bool lacksReadings = end.Doubt is { ClaimedWh: null };
+        if (seemsFaulted && (!lacksReadings || _time.HasBootedSince(counted)))
         {
             end = end with { IsFault = true };
         }
