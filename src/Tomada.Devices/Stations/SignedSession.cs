@@ -123,11 +123,13 @@ internal sealed class SignedSession
         {
             EnergyDoubt? doubt =
                 SessionEvidence.DoubtOf(unplug, unplug.EnergyWh ?? EnergyWh, EnergyWh);
+            bool hasFailed = doubt is null or { ClaimedWh: < LedgerLimits.FailedAttemptWh }
+                && WouldFail(reservation);
             end = end with
             {
-                Doubt = doubt,
+                Doubt = hasFailed ? null : doubt,
                 SignedValues = SessionEvidence.SignedValuesOf(unplug),
-                FailedAttempt = doubt is null && WouldFail(reservation) ? true : null,
+                FailedAttempt = hasFailed ? true : null,
                 MayHaveParked = unplug.MayHaveParked ? true : null,
             };
         }

@@ -104,6 +104,22 @@ public sealed class GatewaySessionTests : IAsyncDisposable
         Assert.Equal(isLeft, answer.Session?.EndsWith('2') == true);
     }
 
+    [Theory]
+    [InlineData(20L, true)]
+    [InlineData(99L, true)]
+    [InlineData(100L, false)]
+    [InlineData(null, false)]
+    public async Task An_attempt_in_doubt_has_failed_if_the_claimed_energy_is_as_small(
+        long? claimedWh, bool hasFailed)
+    {
+        _world.Reserve(true);
+        MemoryPlug plug = await StartAsync();
+        plug.Say(Line(CableKind.Unplug, 60, minute: 0) with { Doubt = new("a reset", claimedWh) });
+
+        SessionBody end = (await _world.AllAsync())[^1];
+        Assert.Equal((hasFailed, hasFailed), (end.FailedAttempt == true, end.Doubt is null));
+    }
+
     [Fact]
     public async Task A_remote_start_opens_the_reservation_for_a_plug_without_a_secret()
     {
