@@ -17,10 +17,6 @@ public sealed class BillingSimulationTests
     // In a small random sample, one long stay that cannot be measured decides the billed share.
     private const int SearchStoriesMin = 60;
 
-    // One backend's wrong clock holds several sessions, so a sample of 60 stories can miss a bound
-    // that the whole population meets. Such a sample grows once, to this size.
-    private const int SearchStoriesMax = 300;
-
     private static readonly long? s_seed = ReadSetting("TOMADA_BILLING_SEED");
 
     private static readonly string s_protocols =
@@ -114,12 +110,12 @@ public sealed class BillingSimulationTests
     [Theory]
     [MemberData(nameof(Parts))]
     public Task Every_session_is_billed_at_its_true_price_or_held(int part) =>
-        PlayAsync(SeedsOf(part), StoryGenerator.Create);
+        PlayAsync(part, StoryGenerator.Create);
 
     [Theory]
     [MemberData(nameof(Parts))]
     public Task An_outside_payer_owes_the_true_price_unless_the_session_is_held(int part) =>
-        PlayAsync(SeedsOf(part), OutsideStories.Create);
+        PlayAsync(part, OutsideStories.Create);
 
     [Theory]
     [MemberData(nameof(KnownAtStations))]
@@ -134,17 +130,14 @@ public sealed class BillingSimulationTests
     [MemberData(nameof(Parts))]
     public async Task Ordinary_sessions_are_billed_without_staff(int part)
     {
-        (long first, long count) = SeedsOf(part);
-        bool isSearch = s_seed is not null && count > 1;
-        count = isSearch ? Math.Max(count, SearchStoriesMin) : count;
-        StoryResult[] all = await PlayAsync((first, count), OrdinaryStories.Create);
-        if (isSearch && count < SearchStoriesMax && FindMissedBound(all) is not null)
-        {
-            (long, long) more = (first + count, SearchStoriesMax - count);
-            all = [.. all, .. await PlayAsync(more, OrdinaryStories.Create)];
-        }
+        bool isSearch = s_seed is not null && SeedsOf(part).Count > 1;
+        StoryResult[] all =
+            await PlayAsync(part, OrdinaryStories.Create, isSearch ? SearchStoriesMin : 0);
 
-        Assert.Null(FindMissedBound(all));
+        // A small run has room for one held session, and for one session's amount.
+        (int sessions, long due) = (all.Sum(x => x.Sessions), all.Sum(x => x.Cents.Due));
+        Assert.InRange(all.Sum(x => x.Held), 0, Math.Max(1, sessions / 1_000));
+        Assert.InRange(due - all.Sum(x => x.Cents.Billed), 0, due / Math.Clamp(sessions, 1, 200));
     }
 
     [Theory]
@@ -186,24 +179,11 @@ public sealed class BillingSimulationTests
         s_seed ?? (part * Stories),
         ReadSetting("TOMADA_BILLING_STORIES") ?? (s_seed is not null ? 1 : Stories));
 
-    // A small run has room for one held session, and for one session's amount.
-    private static string? FindMissedBound(StoryResult[] all)
-    {
-        (int sessions, int held) = (all.Sum(x => x.Sessions), all.Sum(x => x.Held));
-        if (held > Math.Max(1, sessions / 1_000))
-        {
-            return $"{held} of {sessions} sessions are held.";
-        }
-
-        (long due, long billed) = (all.Sum(x => x.Cents.Due), all.Sum(x => x.Cents.Billed));
-        bool isInRange = billed <= due && due - billed <= due / Math.Clamp(sessions, 1, 200);
-        return isInRange ? null : $"{billed} of {due} cents are billed.";
-    }
-
     private static async Task<StoryResult[]> PlayAsync(
-        (long First, long Count) seeds, Func<long, Story> create)
+        int part, Func<long, Story> create, int countMin = 0)
     {
-        (long first, long count) = seeds;
+        (long first, long count) = SeedsOf(part);
+        count = Math.Max(count, countMin);
         List<(Protocol Protocol, StoryResult Result)> results = [];
         List<long> failed = [];
         for (long seed = first; seed < first + count; seed++)
