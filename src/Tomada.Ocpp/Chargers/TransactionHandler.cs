@@ -321,7 +321,7 @@ internal sealed class TransactionHandler
             || (stop.IsUnexplained && SuggestsFault(counted, end));
 
         // The node takes missing readings before a fault for a power cut, and does not list them.
-        // A doubt that claims energy is listed whatever ended the session.
+        // The end reason does not decide whether a doubt that claims energy is listed.
         bool lacksReadings = end.Doubt is { ClaimedWh: null };
         if (seemsFaulted && (!lacksReadings || _time.HasBootedSince(counted)))
         {
