@@ -4,7 +4,7 @@ name: tomada
 # The host's network keeps the staff app on loopback, and shows Caddy each client's own address.
 services:
   node:
-    image: tomada:1.4.0
+    image: tomada:1.5.0
     # On an empty volume, this waits for the set-up and creates no keys by itself.
     command:
       - start

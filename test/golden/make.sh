@@ -58,7 +58,7 @@ answers() {
 rm -rf "$source/test/golden/maker"
 cp -r "$here/maker" "$source/test/golden/maker"
 cp "$here"/../Tomada.Testing.Nodes/{CommandList,OcppCharger}.cs "$source/test/golden/maker"
-cp "$source"/test/Tomada.Testing/{Eventually,CheckLevel}.cs \
+cp "$source"/test/Tomada.Testing/{Eventually,CheckLevel,Pacing}.cs \
   "$here/../Tomada.System.Tests/Golden/StartupHook.cs" "$source/test/golden/maker"
 build test/golden/maker -p:BuildProjectReferences=false
 for part in "$@"; do

@@ -12,18 +12,9 @@ public class MoneyTests
     private const string MoneyArchive = "money.tar.br";
     private const string Fees = "session-history?fees=true";
 
-    /// <summary>The cents that the eMSP's drivers owe for each month.</summary>
-    private static readonly int[] s_bills =
-    [
-        // Three sessions and two fees.
-        2_750 + 2_554 + 2_244 + (2 * 330),
-
-        // A session, half of an earlier one refunded, two fees, and a part of an earlier fee.
-        5_500 - 1_375 + (2 * 330) - 220,
-
-        // A session, two late ones, two fees, and what remains of a third.
-        825 + 1_100 + 1_375 + (2 * 330) + 220,
-    ];
+    /// <summary>The release without a journal, whose data has one more fee and late session.
+    /// </summary>
+    private const string BeforeJournal = "1e013219";
 
     public static TheoryData<string> Releases => Release.With(MoneyArchive);
 
@@ -34,11 +25,26 @@ public class MoneyTests
     [MemberData(nameof(Releases))]
     public void The_stored_tables_have_rows(string release)
     {
+        (string File, string Tables)[] ofRelease = release == BeforeJournal
+            ?
+            [
+                ("br-aaa/drivers.db", "bill_lines outside_lines"),
+                ("br-bbb/drivers.db", "bill_lines"),
+                ("br-aaa/node.db", "cpo_fee_checks lost_times"),
+            ]
+            :
+            [
+                ("br-aaa/drivers.db", "journal journal_sums journal_counts journal_places"),
+                ("br-bbb/drivers.db", "journal journal_sums journal_places"),
+                ("br-aaa/node.db", "cpo_no_shows cpo_fee_place"),
+                ("br-bbb/node.db", "data_gaps device_reservations"),
+            ];
         (string File, string Tables)[] expected =
         [
-            ("br-aaa/drivers.db", "bill_lines outside_lines outside_debts outside_parties"),
-            ("br-bbb/drivers.db", "bill_lines bill_credits bill_exports"),
-            ("br-aaa/node.db", "station_watches cpo_fees cpo_fee_checks lost_times"),
+            .. ofRelease,
+            ("br-aaa/drivers.db", "outside_debts outside_parties"),
+            ("br-bbb/drivers.db", "bill_credits bill_exports"),
+            ("br-aaa/node.db", "cpo_fees"),
             ("br-aaa/ocpi.db", "leg_watches emsp_cdrs"),
             ("br-aaa/bank.db", "entries"),
             ("br-aaa/ocpp/gateway.db", "records finished_transactions"),
@@ -49,6 +55,12 @@ public class MoneyTests
             from table in each.Tables.Split(' ')
             where CountRows(files[each.File], table) == 0
             select $"{each.File}: {table}");
+
+        // The row without a leg only marks when the watches began.
+        Assert.NotEqual(0, CountRows(files["br-aaa/node.db"], "station_watches WHERE leg <> ''"));
+        Assert.Equal(
+            release != BeforeJournal,
+            CountRows(files["br-bbb/node.db"], "device_log WHERE topic LIKE '%request/late'") > 0);
     }
 
     [Theory]
@@ -69,9 +81,16 @@ public class MoneyTests
                 "de-xyz 0 of 4466 DUE", "fr-abc 0 of 3201 DUE",
             ],
             await ReadPaymentsAsync(stored));
-        Assert.Equal(s_bills, await ReadBillsAsync(stored));
-        await AssertJournalHasStoredMonthsAsync(stored);
-        await AssertTransactionsAreBilledAsync(stored, partner);
+        int[] bills = BillsOf(release);
+        Assert.Equal(bills, await ReadBillsAsync(stored));
+        await AssertJournalHasStoredMonthsAsync(stored, bills);
+        if (release != BeforeJournal)
+        {
+            await AssertGapIsKnownAsync(stored);
+            await AssertDelayIsKeptAsync(stored);
+        }
+
+        await AssertTransactionsAreBilledAsync(stored, partner, bills);
         await AssertPartnerMonthsContinueAsync(stored);
     }
 
@@ -84,7 +103,9 @@ public class MoneyTests
         await stored.StartAsync(stored.Cpo, stored.Emsp);
         await TestNetwork.ReadyAsync([stored.Cpo, stored.Emsp], Stop);
 
-        foreach (string name in (string[])["undecided", "station-tomorrow", "backend-tomorrow"])
+        string[] delayed = release == BeforeJournal ? [] : ["delayed"];
+        foreach (string name in
+            (string[])["undecided", "station-tomorrow", "backend-tomorrow", .. delayed])
         {
             await Eventually.UntilAsync(
                 () => FindFeeAsync(stored, name), fee => fee.Text("state") == "CREDITED", name);
@@ -92,7 +113,8 @@ public class MoneyTests
 
         Assert.Equal(330, (await FindFeeAsync(stored, "open"))!["amount"].Number("amount"));
 
-        // The stored check disproves an earlier fee. The others count as checked.
+        // A stored check disproves an earlier fee, and a stored decision stays. The reason is
+        // checked only for legs with a stored watch.
         string file = Path.Combine(stored.Cpo.Data, "node.db");
         string settled = $"cpo_no_shows WHERE id = '{stored.Facts["fees"].Text("settled")}'";
         await Eventually.UntilAsync(() =>
@@ -100,8 +122,10 @@ public class MoneyTests
         (string Name, string? Reason)[] expected =
         [
             ("settled", null), ("lowered", null), ("open", null), ("disputed", null),
-            ("partly-credited", null), ("unchecked", "CAME"), ("undecided", "OUTAGE"),
-            ("station-tomorrow", "OUTAGE"), ("backend-tomorrow", "OUTAGE"),
+            ("partly-credited", null), ("undecided", "OUTAGE"), ("backend-tomorrow", "OUTAGE"),
+            .. release == BeforeJournal
+                ? ((string, string?)[])[("unchecked", "CAME"), ("station-tomorrow", "OUTAGE")]
+                : [("disproved", "CAME"), ("outage", "OUTAGE")],
         ];
         foreach ((string name, string? reason) in expected)
         {
@@ -110,13 +134,14 @@ public class MoneyTests
             Assert.Equal((name, reason), (name, detail.Text("creditReason")));
         }
 
-        // Staff must lower the two that have left the ledger.
-        await Eventually.UntilAsync(() => CountRows(file, "cpo_fees") == 2);
+        // Staff must lower those that have left the ledger.
+        int left = release == BeforeJournal ? 2 : 1;
+        await Eventually.UntilAsync(() => CountRows(file, "cpo_fees") == left);
     }
 
     [Theory]
     [MemberData(nameof(Releases))]
-    public async Task The_shipped_events_restore_the_months_after_the_backup(string release)
+    public async Task The_shipped_events_restore_the_sales_after_the_backup(string release)
     {
         await using StoredCompanies stored = new(release, MoneyArchive);
         await stored.RestoreCpoAsync("--events", stored["events"]);
@@ -135,9 +160,49 @@ public class MoneyTests
         await StoredResponses.AssertRestoredAsync(stored);
     }
 
-    private static async Task AssertJournalHasStoredMonthsAsync(StoredCompanies stored)
+    /// <summary>Returns the cents that the eMSP's drivers owe for each month.</summary>
+    private static int[] BillsOf(string release)
     {
-        Assert.Equal(s_bills, await SumAsync(stored.Emsp, "drivers"));
+        int disproved = release == BeforeJournal ? 2 : 1;
+        return
+        [
+            // Three sessions and two fees.
+            2_750 + 2_554 + 2_244 + (2 * 330),
+
+            // A session, half of an earlier one refunded, fees, and a part of an earlier fee.
+            5_500 - 1_375 + (disproved * 330) - 220,
+
+            // A session, the late ones, two fees, and what remains of a third.
+            825 + 1_100 + (release == BeforeJournal ? 1_375 : 0) + (2 * 330) + 220,
+        ];
+    }
+
+    /// <summary>The eMSP lost its journal between the second month and the third.</summary>
+    private static async Task AssertGapIsKnownAsync(StoredCompanies stored)
+    {
+        JsonNode gap = Assert.Single((await ControlAsync(stored.Emsp, "restore")).Items("gaps"));
+        Assert.Equal((false, false), ((bool)gap["isBrief"]!, (bool)gap["isCompared"]!));
+        bool[] complete = await Task.WhenAll(stored.Facts["months"]!.AsArray().Select(async month =>
+            (bool)(await ControlAsync(stored.Emsp, $"journal?month={month}"))["complete"]!));
+        Assert.Equal([true, false, false], complete);
+    }
+
+    /// <summary>The eMSP has the driver's trip, and the CPO the extended window.</summary>
+    private static async Task AssertDelayIsKeptAsync(StoredCompanies stored)
+    {
+        string leg = stored.Facts["fees"].Text("delayed")!;
+        string trip = leg.Split('/')[0];
+        JsonNode trips = await ControlAsync(stored.Emsp, "cars/caio/trips");
+        Assert.Contains(trip, $"{trips}", StringComparison.Ordinal);
+        JsonNode reserved = Assert.Single(
+            (await ControlAsync(stored.Cpo, "reservations")).AsArray(),
+            each => each.Text("leg") == leg)!;
+        Assert.Equal(stored.Facts["delay"].Text("until"), reserved.Text("until"));
+    }
+
+    private static async Task AssertJournalHasStoredMonthsAsync(StoredCompanies stored, int[] bills)
+    {
+        Assert.Equal(bills, await SumAsync(stored.Emsp, "drivers"));
         int[] partners = await SumAsync(stored.Cpo, "partners");
         Assert.Equal((2_332 + 6_897, 4_466 + 3_201), (partners[0], partners[1]));
         int[] members = await SumAsync(stored.Cpo, "members");
@@ -157,7 +222,7 @@ public class MoneyTests
     }
 
     private static async Task AssertTransactionsAreBilledAsync(
-        StoredCompanies stored, SimulatedBackend partner)
+        StoredCompanies stored, SimulatedBackend partner, int[] before)
     {
         int meterStart = (int)stored.Facts["meterStart"]!;
         await using OcppCharger charger = await stored.ConnectChargerAsync();
@@ -167,8 +232,8 @@ public class MoneyTests
 
         // With tax, the driver pays 2.75 for a kWh, and the partner 3.30.
         int[] bills = await Eventually.UntilAsync(
-            () => ReadBillsAsync(stored), totals => totals[^1] != s_bills[^1]);
-        Assert.Equal([.. s_bills[..^1], s_bills[^1] + 550], bills);
+            () => ReadBillsAsync(stored), totals => totals[^1] != before[^1]);
+        Assert.Equal([.. before[..^1], before[^1] + 550], bills);
         JsonObject cdr = await partner.Emsp.Cdrs.WaitForAsync(x => x.Number("total_energy") == 1);
         Assert.Equal(3.30m, cdr["total_cost"].Number("incl_vat"));
 

@@ -74,14 +74,17 @@ internal sealed class StoredCompanies : IAsyncDisposable
         await Task.WhenAll(companies.Select(each => each.RunningAsync(Stop)));
     }
 
-    /// <summary>Replaces the CPO's data directory with its backup.</summary>
+    /// <summary>Replaces the CPO's data directory with its backup. A release stored either
+    /// a manual one, or the daily one beside the events.</summary>
     public async Task RestoreCpoAsync(params string[] options)
     {
+        string backup = Assert.Single(
+            Directory.GetFiles(_files.Path, $"{Cpo.Id}*.backup", SearchOption.AllDirectories));
         Directory.Delete(Cpo.Data, recursive: true);
         await using OutsideProcess restore = OutsideProcess.Start(
             Cpo.Program,
             [
-                "restore", this[$"{Cpo.Id}.backup"], "--data", Cpo.Data,
+                "restore", backup, "--data", Cpo.Data,
                 "--passphrase-file", this["passphrase.txt"], .. options,
             ],
             Cpo.Variables);

@@ -47,6 +47,8 @@ internal static class StoredResponses
                     || routes.Any(route => (string?)each["path"] == $"/control/v1/{route}")),
         ];
         Assert.NotEmpty(all);
+        bool hasJournal = all.Any(
+            each => each.Text("path")!.StartsWith("/control/v1/journal", StringComparison.Ordinal));
         using HttpClient http = new();
         List<string> changes = [];
         foreach (JsonNode released in all)
@@ -59,7 +61,7 @@ internal static class StoredResponses
                     .ForEach(ReplaceRetiredState);
             }
 
-            if (path == "/control/v1/session-history/totals")
+            if (path == "/control/v1/session-history/totals" && !hasJournal)
             {
                 MovePartners(released["json"]!, all);
             }

@@ -6,7 +6,7 @@ namespace Tomada.Testing.Nodes.Outside;
 /// </summary>
 internal static class ReleasedProgram
 {
-    public const string Latest = "1e013219";
+    public const string Latest = "cc8722e3";
 
     /// <summary>The release that froze the newest edition. Later ones store only one chain.
     /// </summary>
@@ -14,7 +14,7 @@ internal static class ReleasedProgram
 
     /// <summary>The revisions of all releases.</summary>
     public static TheoryData<string> All =>
-        ["1f07707", "80d72838", "96e8ce3a", "2618b27a", Latest];
+        ["1f07707", "80d72838", "96e8ce3a", "2618b27a", "1e013219", Latest];
 
     /// <summary>Leaves all releases but the latest to <c>./check recovery</c>.</summary>
     public static TheoryData<string> Checked =>

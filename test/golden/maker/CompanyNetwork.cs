@@ -57,6 +57,10 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
 
     public string ChargerPassword { get; private set; } = "";
 
+    /// <summary>Whether the CPO writes daily backups beside its events, from its next start.
+    /// </summary>
+    public bool BacksUpDaily { get; set; }
+
     public string this[string name] => Path.Combine(folder, name);
 
     /// <summary>Starts the nodes, and publishes the CPO's location and tariff.</summary>
@@ -127,12 +131,32 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
     }
 
     /// <summary>Restarts the nodes at a later time. The first OCPP station reconnects.</summary>
-    public async Task RestartAsync(TimeSpan later)
+    /// <param name="later">How long the nodes are stopped.</param>
+    /// <param name="losesJournal">Whether the eMSP must restore its <c>drivers.db</c> from a backup
+    /// of the time of the stop. That leaves a gap.</param>
+    public async Task RestartAsync(TimeSpan later, bool losesJournal = false)
     {
         await Task.WhenAll(Nodes.Select(each => each.StopAsync()));
         Array.ForEach(Nodes, each => each.Dispose());
+        string backup = this["br-bbb.backup"];
+        if (losesJournal)
+        {
+            await Emsp.RunAsync("backup", "--out", backup);
+        }
+
         MoveClock(later);
+        if (losesJournal)
+        {
+            Array.ForEach(Directory.GetFiles(this[B.Value], "drivers.db*"), File.Delete);
+            Console.WriteLine(await Emsp.RunAsync("recover", "--backup", backup, "--yes"));
+            File.Delete(backup);
+        }
+
         await LaunchAsync();
+        if (losesJournal)
+        {
+            await Emsp.RunAsync("restore", "confirm", "--cars", "--cards");
+        }
 
         // A decision proves that the nodes have found each other.
         await Cpo.ApplyAsync(Site);
@@ -178,9 +202,12 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
             "import", "osm", this["roads.osm"], "--out", this["br-aaa/roads.graph"]);
     }
 
+    public Task WritePassphraseAsync() =>
+        File.WriteAllTextAsync(this["passphrase.txt"], "the passphrase of golden data\n");
+
     public async Task BackUpAsync()
     {
-        await File.WriteAllTextAsync(this["passphrase.txt"], "the passphrase of golden data\n");
+        await WritePassphraseAsync();
         await Cpo.RunAsync(
             "backup", "--out", this["br-aaa.backup"], "--passphrase-file", this["passphrase.txt"]);
     }
@@ -262,8 +289,14 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
     private async Task LaunchAsync()
     {
         string events = Directory.CreateDirectory(this["events"]).FullName;
-        // A variable keeps the path out of tomada.json and the backup.
-        Cpo = new RunningNode(this[A.Value], ("TOMADA_BACKUP_SHIP_TO", events));
+        // Variables keep the paths out of tomada.json and the backup.
+        List<(string, string)> variables = [("TOMADA_BACKUP_SHIP_TO", events)];
+        if (BacksUpDaily)
+        {
+            variables.Add(("TOMADA_BACKUP_PASSPHRASE_FILE", this["passphrase.txt"]));
+        }
+
+        Cpo = new RunningNode(this[A.Value], [.. variables]);
         Emsp = new RunningNode(this[B.Value]);
         foreach (RunningNode node in Nodes)
         {

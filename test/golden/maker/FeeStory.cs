@@ -10,8 +10,6 @@ namespace Tomada.Golden;
 /// <summary>Leaves a no-show fee in each state, and reservations whose fee is undecided.</summary>
 internal sealed class FeeStory(CompanyNetwork network) : IDisposable
 {
-    private const int ChargesPart = 6;
-
     /// <summary>2.00 for a kWh and 3.00 for a no-show, each with 10% of tax on top.</summary>
     private static readonly OcpiTariff s_tariff = new(
         Currency.Brl,
@@ -30,8 +28,12 @@ internal sealed class FeeStory(CompanyNetwork network) : IDisposable
     private static readonly EvseId s_offlineEvse = Evse(A, 3);
 
     private readonly Dictionary<string, LegId> _legs = [];
-    private readonly Dictionary<string, JsonObject> _lateCdrs = [];
+    private JsonObject _lateCdr = null!;
     private MqttDevice _car = null!;
+    private string _secret = "";
+
+    /// <summary>The secret of the delayed car, its reported arrival and its new end.</summary>
+    public JsonObject? Delay { get; private set; }
 
     private RunningNode Cpo => network.Cpo;
 
@@ -47,7 +49,8 @@ internal sealed class FeeStory(CompanyNetwork network) : IDisposable
     /// <summary>Adds the driver, and gives the station and the backend a no-show fee.</summary>
     public async Task SetUpAsync()
     {
-        _car = new(B, "car/caio", await Emsp.EnrolAsync("car", "caio"));
+        _secret = await Emsp.EnrolAsync("car", "caio");
+        _car = new(B, "car/caio", _secret);
         await Cpo.ApplyAsync(new PutOcpiTariff(TariffOf(A), s_tariff));
         JsonObject tariff = Backend.Tariffs.All().Single().DeepClone().AsObject();
         tariff["elements"] = JsonNode.Parse("""
@@ -76,7 +79,6 @@ internal sealed class FeeStory(CompanyNetwork network) : IDisposable
         await Cpo.ControlAsync(
             "adjustments", new { charge = $"{_legs["lowered"]}", owed = Amount(110) });
         await UseUnreportedAsync("disproved", "LOC1");
-        await UseUnreportedAsync("unchecked", "LOC2");
 
         await network.PublishAsync(s_offlineEvse);
         (OcppCharger charger, _) =
@@ -103,11 +105,10 @@ internal sealed class FeeStory(CompanyNetwork network) : IDisposable
         await Emsp.FindAsync("session-history?fees=true", "items", each =>
             each["amount"].Number("amount") == 220);
 
-        await SendLateCdrAsync("disproved");
-        await UntilStoredAsync("cpo_fees");
-        await SendCdrDuringGapAsync("unchecked");
+        await SendLateCdrAsync();
         await ReserveAsync("station-tomorrow", Evse(A), Now.AddDays(1));
         await ReserveAsync("backend-tomorrow", BackendEvse("LOC1"), Now.AddHours(26));
+        await ReportDelayAsync("delayed", Evse(A, 2), Now.AddHours(28));
         return new JsonObject(
             _legs.Select(each => KeyValuePair.Create(each.Key, (JsonNode?)$"{each.Value}")));
     }
@@ -123,51 +124,33 @@ internal sealed class FeeStory(CompanyNetwork network) : IDisposable
         network.CpoBackend.Quirks |= Quirks.CdrWithoutSession;
         SimulatedSession session =
             await Backend.StartOfflineAsync(BillingStory.Card, location, $"{location}-1", start);
-        await session.ChargeAsync(_lateCdrs.Count + 4, TimeSpan.FromMinutes(20));
-        _lateCdrs[name] = await session.StopAsync(sendCdr: false);
+        await session.ChargeAsync(4, TimeSpan.FromMinutes(20));
+        _lateCdr = await session.StopAsync(sendCdr: false);
     }
 
-    private async Task SendLateCdrAsync(string name)
+    private async Task SendLateCdrAsync()
     {
-        OcpiReply reply = await Backend.SendCdrAsync(_lateCdrs[name]);
+        OcpiReply reply = await Backend.SendCdrAsync(_lateCdr);
         Invariant.Require(reply.IsSuccess, $"{reply}");
-        decimal? energyWh = _lateCdrs[name].Number("total_energy") * 1_000;
         await Emsp.FindAsync(
             "session-history", "items",
-            each => each.Number("energyWh") == energyWh && each.Text("state") == "ACCEPTED");
+            each => each.Number("energyWh") == 4_000 && each.Text("state") == "ACCEPTED");
+        using SqliteConnection db =
+            SqliteFiles.Connect(network["br-aaa/node.db"], SqliteOpenMode.ReadWrite);
+        await Eventually.UntilAsync(() => db.Number("SELECT count(*) FROM cpo_fees") == 1);
     }
 
-    /// <summary>
-    /// A check is stored only while the history has a gap, as after a restore. So the maker deletes
-    /// the charges of period 2 from the history, and waits until the node has added them again.
-    /// </summary>
-    private async Task SendCdrDuringGapAsync(string name)
+    /// <summary>Reserves, reports a delay of 25 minutes, and extends the window.</summary>
+    private async Task ReportDelayAsync(string name, EvseId evse, DateTimeOffset time)
     {
-        using SqliteConnection history = Open("history.db");
-        Task? sent = null;
-        await Eventually.UntilAsync(() =>
-        {
-            // The node closes a gap within a second, so this repeats until the check is stored.
-            history.Execute($"DELETE FROM reach WHERE part = {ChargesPart}");
-            history.Execute("DELETE FROM charges WHERE period = 2");
-            sent ??= SendLateCdrAsync(name);
-            return Count("cpo_fee_checks") > 0;
-        });
-        await sent!;
-        await Eventually.UntilAsync(() => history.Number(
-            $"SELECT count(*) FROM reach WHERE part = {ChargesPart} AND first = 1") == 1);
+        await ReserveAsync(name, evse, time);
+        string leg = $"{_legs[name]}";
+        string arrival = $"{ToMinute(time).Plus(TimeSpan.FromMinutes(25))}";
+        string until = $"{ToMinute(time).Plus(TimeSpan.FromHours(1))}";
+        await _car.RequestAsync("late", new { legs = (string[])[leg], arrival });
+        await _car.RequestAsync("extend", new { leg, until, energyWh = 20_000 });
+        Delay = new() { ["secret"] = _secret, ["arrival"] = arrival, ["until"] = until };
     }
-
-    private Task UntilStoredAsync(string table) => Eventually.UntilAsync(() => Count(table) > 0);
-
-    private long Count(string table)
-    {
-        using SqliteConnection db = Open("node.db");
-        return db.Number($"SELECT count(*) FROM {table}");
-    }
-
-    private SqliteConnection Open(string file) =>
-        SqliteFiles.Connect(network[$"br-aaa/{file}"], SqliteOpenMode.ReadWrite);
 
     /// <summary>Cancels within the lead time, which costs the fee at once.</summary>
     private async Task CancelLateAsync(string name, EvseId evse)
@@ -179,7 +162,7 @@ internal sealed class FeeStory(CompanyNetwork network) : IDisposable
 
     private async Task ReserveAsync(string name, EvseId evse, DateTimeOffset time)
     {
-        Timestamp from = new(time.ToUnixTimeSeconds() / 60 * 60_000);
+        Timestamp from = ToMinute(time);
         object leg = new
         {
             evse = $"{evse}",
@@ -204,6 +187,9 @@ internal sealed class FeeStory(CompanyNetwork network) : IDisposable
     private Task<JsonNode> FindAsync(string name, string state) => Emsp.FindAsync(
         "session-history?fees=true", "items",
         each => each.Text("id") == $"{_legs[name]}" && each.Text("state") == state);
+
+    private static Timestamp ToMinute(DateTimeOffset time) =>
+        new(time.ToUnixTimeSeconds() / 60 * 60_000);
 
     private static EvseId BackendEvse(string location) =>
         EvseId.Parse($"{A}/{location.ToLowerInvariant()}-1");

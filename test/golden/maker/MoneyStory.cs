@@ -8,7 +8,7 @@ namespace Tomada.Golden;
 
 /// <summary>
 /// Runs two companies for one day in each of three months. It leaves drivers' bills, sales to
-/// roaming partners, no-show fees, and two running transactions.
+/// roaming partners, no-show fees, open trips, two running transactions, a gap and a daily backup.
 /// </summary>
 internal sealed class MoneyStory(CompanyNetwork network) : IDisposable
 {
@@ -62,8 +62,6 @@ internal sealed class MoneyStory(CompanyNetwork network) : IDisposable
         await _fees.BeginFirstMonthAsync();
         await SettleAsync();
 
-        // A restore gets the later months only from the shipped events.
-        await network.BackUpAsync();
         await RestartAsync(months[1], 20);
         await ExportBillsAsync(months[0]);
         await _partners.InvoiceFirstMonthAsync(months[0]);
@@ -77,7 +75,12 @@ internal sealed class MoneyStory(CompanyNetwork network) : IDisposable
         await _fees.BeginSecondMonthAsync(Now + UntilDay(months[2], 5));
         await SettleAsync();
 
-        await RestartAsync(months[2], 5);
+        await network.WritePassphraseAsync();
+        network.BacksUpDaily = true;
+        await RestartAsync(months[2], 5, losesJournal: true);
+
+        // A restore gets everything that follows only from the shipped events.
+        await Eventually.UntilAsync(() => File.Exists(network["br-aaa/daily-backup"]));
         await ExportBillsAsync(months[1]);
         await _partners.InvoiceSecondMonthAsync(months[1]);
         await Cpo.ControlAsync($"cpo-sessions/{corrected["id"]}/bill", new { energyWh = 15_300 });
@@ -88,6 +91,7 @@ internal sealed class MoneyStory(CompanyNetwork network) : IDisposable
         await Emsp.RunAsync("device", "revoke", "car/bia");
         await Emsp.ControlAsync("devices/erased", new { kind = "car", id = "bia" });
         _facts["fees"] = await _fees.FinishAsync();
+        _facts["delay"] = _fees.Delay;
         await StartTransactionsAsync();
 
         // Four sales, and a credit and a free CDR for the write-off.
@@ -130,9 +134,9 @@ internal sealed class MoneyStory(CompanyNetwork network) : IDisposable
         }
     }
 
-    private async Task RestartAsync(DateOnly month, int day)
+    private async Task RestartAsync(DateOnly month, int day, bool losesJournal = false)
     {
-        await network.RestartAsync(UntilDay(month, day));
+        await network.RestartAsync(UntilDay(month, day), losesJournal);
         await network.PublishAsync(Evse(A), Evse(A, 2));
         _sessionsToday = 0;
     }
@@ -183,9 +187,12 @@ internal sealed class MoneyStory(CompanyNetwork network) : IDisposable
 
     private async Task ExportBillsAsync(DateOnly month)
     {
-        foreach (RunningNode node in network.Nodes)
+        foreach ((RunningNode node, string list) in
+            from node in network.Nodes
+            from list in (string[])["driver-bills", "journal"]
+            select (node, list))
         {
-            string path = $"/control/v1/driver-bills/file?month={month:yyyy-MM}";
+            string path = $"/control/v1/{list}/file?month={month:yyyy-MM}&restored=true";
             using HttpResponseMessage file =
                 await node.SendAsync("control", path, node.Token, null);
             file.EnsureSuccessStatusCode();

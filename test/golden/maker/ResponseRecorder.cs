@@ -82,9 +82,11 @@ internal sealed class ResponseRecorder(CompanyNetwork network)
             [
                 "cpo-sessions", "driver-sessions", "session-history", "session-history/totals",
                 "session-history/file", "session-history?fees=true", "cdrs", "plans", "outside",
-                "agreements", "bank/review", "map",
+                "agreements", "bank/review", "map", "reservations",
+                .. months.Select(month => $"journal?month={month:yyyy-MM}"),
+                .. months.Select(month => $"journal/file?month={month:yyyy-MM}"),
                 .. months.Select(month => $"driver-bills?month={month:yyyy-MM}"),
-                .. months.Select(month => $"driver-bills/file?month={month:yyyy-MM}"),
+                .. months.Select(month => $"driver-bills/file?month={month:yyyy-MM}&restored=true"),
                 .. from fee in (await node.ControlAsync("session-history?fees=true")).Items("items")
                    select $"session-history/detail?id={fee["id"]}",
             ];
