@@ -4,6 +4,7 @@ using System.Text;
 using Microsoft.Win32.SafeHandles;
 using Tomada.Common;
 using Tomada.Node.Backup;
+using Tomada.Node.Configuration;
 
 namespace Tomada.Cli.Backup;
 
@@ -17,10 +18,10 @@ internal static class BackupCommand
         The file has everything that the other members cannot supply: keys, settings, device
         credentials, reservation codes, cards, sessions and the charging stations' journals. It also
         has the blocks, except the old ones of a large chain that another member keeps. Anyone who
-        can read it can act as your company, so encrypt it with --passphrase-file and store it on
-        another machine.
+        can read it can act as your company, so it is encrypted with the node's passphrase. If the
+        node has none, name one with --passphrase-file. Store the file on another machine.
 
-        Example: tomada backup --data aratu --out aratu.backup --passphrase-file passphrase.txt
+        Example: tomada backup --data aratu --out aratu.backup
         """;
 
     private const string VerifyHelp =
@@ -51,6 +52,13 @@ internal static class BackupCommand
             DefaultValueFactory = _ => 1,
         };
         Option<FileInfo?> passphrase = BackupConsole.Passphrase();
+        passphrase.Description = "A file with the backup's passphrase, on one line. Default: the "
+            + "node's backup.passphraseFile. Without either, the backup is not encrypted.";
+        Option<bool> unencrypted = new("--unencrypted")
+        {
+            Description = "Do not use the node's passphrase, for example because another program "
+                + "encrypts the output.",
+        };
         Option<DirectoryInfo?> temp = new("--temp-dir")
         {
             HelpName = "folder",
@@ -64,7 +72,8 @@ internal static class BackupCommand
         };
         Command command = new("backup", Help)
         {
-            data, output, keep, passphrase, temp, all, Verify(), ShippingCommand.Create(),
+            data, output, keep, passphrase, unencrypted, temp, all, Verify(),
+            ShippingCommand.Create(),
         };
         command.SetAction((parsed, stop) => RunAtLowPriority(
             () => Run(
@@ -79,9 +88,37 @@ internal static class BackupCommand
                     ActAsOwner = () => DirectoryOwner.OwnNewFiles(parsed.GetRequiredValue(data)),
                 },
                 parsed.GetRequiredValue(output),
-                BackupConsole.ReadPassphrase(parsed.GetValue(passphrase))),
+                ChoosePassphrase(
+                    parsed.GetRequiredValue(data).FullName, parsed.GetValue(passphrase),
+                    parsed.GetValue(unencrypted))),
             stop));
         return command;
+    }
+
+    /// <summary>Returns null for an unencrypted backup. A passphrase that cannot be read is an
+    /// error, so that a node that has one never falls back to that.</summary>
+    private static byte[]? ChoosePassphrase(string data, FileInfo? named, bool isUnencrypted)
+    {
+        if (isUnencrypted && named is not null)
+        {
+            throw new UserException(
+                ExitCodes.Usage, "Use either --unencrypted or --passphrase-file, but not both.");
+        }
+
+        if (isUnencrypted || named is not null)
+        {
+            return BackupConsole.ReadPassphrase(named);
+        }
+
+        if (!NodeConfig.TryLoad(data, out NodeConfig? config, out string? why))
+        {
+            throw UserException.Configuration(why);
+        }
+
+        return config.Backup?.PassphraseFile is { } own
+            ? BackupConsole.ReadPassphrase(
+                new(Path.GetFullPath(own, data)), "backup.passphraseFile in tomada.json")
+            : null;
     }
 
     private static Command Verify()
@@ -134,7 +171,8 @@ internal static class BackupCommand
         if (passphrase is null)
         {
             maker.Warnings.Add(
-                "The backup holds your private keys unencrypted. Use --passphrase-file.");
+                "The backup holds your private keys unencrypted. Encrypt it before you store it, "
+                + "or use --passphrase-file.");
         }
 
         maker.Warnings.ForEach(warning => Console.Error.WriteLine($"Warning: {warning}"));

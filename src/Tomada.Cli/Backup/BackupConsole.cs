@@ -20,7 +20,7 @@ internal static class BackupConsole
     };
 
     /// <summary>Reads a passphrase without its line ending; null if there is no file.</summary>
-    public static byte[]? ReadPassphrase(FileInfo? file)
+    public static byte[]? ReadPassphrase(FileInfo? file, string namedBy = "--passphrase-file")
     {
         if (file is null)
         {
@@ -38,7 +38,7 @@ internal static class BackupConsole
         catch (Exception failure) when (Files.IsFailure(failure))
         {
             throw UserException.Configuration(
-                $"Cannot read the passphrase: {failure.Message} Check --passphrase-file.");
+                $"Cannot read the passphrase: {failure.Message} Check {namedBy}.");
         }
 
         ReadOnlySpan<byte> passphrase = text.AsSpan(0, length).TrimEnd("\r\n"u8);

@@ -26,7 +26,7 @@ internal static class StandbyCommand
         Afterwards, set this machine's addresses in tomada.json, and start the standby with
         'tomada node'. It has the company's keys, so protect it like the active node.
 
-        Example: tomada standby create aratu.backup --data aratu
+        Example: tomada standby create aratu.backup --data aratu --passphrase-file passphrase.txt
         """;
 
     private const string StatusHelp =

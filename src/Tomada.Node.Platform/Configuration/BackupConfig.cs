@@ -7,8 +7,9 @@ namespace Tomada.Node.Configuration;
 /// 90m, 26h or 8d. Use "off" if another tool makes the backups. Default: 26h.</param>
 /// <param name="ShipTo">An existing directory on another disk or machine, to which the node ships
 /// its local events every second. Default: none.</param>
-/// <param name="PassphraseFile">A file with a passphrase. With it, the node also writes its daily
-/// backups to shipTo. A relative path starts in the data directory. Default: none.</param>
+/// <param name="PassphraseFile">A file with the passphrase that encrypts every backup. With it, the
+/// node also writes daily backups to shipTo. A relative path starts in the data directory. Default:
+/// none.</param>
 public sealed record BackupConfig(
     TimeSpan? MaxAge = null, string? ShipTo = null, string? PassphraseFile = null)
 {

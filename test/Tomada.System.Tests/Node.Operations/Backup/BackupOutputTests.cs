@@ -37,6 +37,40 @@ public sealed class BackupOutputTests : IDisposable
     }
 
     [Fact]
+    public async Task The_command_encrypts_with_the_nodes_passphrase_unless_told_otherwise()
+    {
+        (SampleConfig.Example with { Backup = new(PassphraseFile: "keys/phrase") })
+            .Save(_site.Data);
+        string other = Path.Combine(_site.Root, "other");
+        await File.WriteAllTextAsync(other, "other\n", TestContext.Current.CancellationToken);
+
+        Ended missing = await BackUpAsync();
+        Assert.Equal(ExitCodes.Configuration, missing.ExitCode);
+        Assert.Contains("backup.passphraseFile", missing.Errors, StringComparison.Ordinal);
+        Ended both = await BackUpAsync("--unencrypted", "--passphrase-file", other);
+        Assert.Equal(ExitCodes.Usage, both.ExitCode);
+        Assert.False(File.Exists(_site.Archive));
+
+        _site.Write("keys/phrase", "own\n"u8.ToArray());
+        foreach ((string[] options, byte[]? passphrase) in ((string[], byte[]?)[])
+        [
+            (["--unencrypted"], null), ([], "own"u8.ToArray()),
+            (["--passphrase-file", other], "other"u8.ToArray()),
+        ])
+        {
+            Assert.Equal(ExitCodes.Passed, (await BackUpAsync(options)).ExitCode);
+
+            // The reader rejects a wrong passphrase, and any passphrase for an unencrypted file.
+            new ArchiveReader(_site.Archive, passphrase, BackupSite.Silent).Dispose();
+            File.Delete(_site.Archive);
+        }
+
+        Task<Ended> BackUpAsync(params string[] options) => OutsideProcess.RunAsync(
+            TestContext.Current.CancellationToken,
+            ["backup", "--data", _site.Data, "--out", _site.Archive, .. options]);
+    }
+
+    [Fact]
     public void Only_the_newest_backups_are_kept()
     {
         List<byte[]> made = [];
