@@ -30,7 +30,7 @@ export class NodeProcess {
     await untilReady(this.company, check);
   }
 
-  /** Runs `tomada start`, and returns its link for the set-up or for a sign-in. */
+  /** Runs `tomada start`, and returns its link for the set-up. */
   async startWithLink(...options: string[]): Promise<string> {
     const { check, log } = await this.launch('start', ...this.listeners, ...options);
     const link = () => /http\S+#\w+=[0-9a-f]{64}/.exec(log())?.[0] ?? '';
@@ -39,6 +39,13 @@ export class NodeProcess {
       return link();
     }, { timeout: startLimitMs, intervals: [100] }).not.toBe('');
     return link();
+  }
+
+  /** Runs `tomada start` after the set-up, and returns its log when the node is ready. */
+  async startAgain(): Promise<string> {
+    const { check, log } = await this.launch('start');
+    await untilReady(this.company, check);
+    return log();
   }
 
   private async launch(...words: string[]) {

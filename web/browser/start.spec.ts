@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { Charger } from './charger';
-import { ask, setClockFactor } from './control';
+import { ask, setClockFactor, tomada } from './control';
 import type { Company } from './network';
 import { newNode, type NodeProcess } from './node';
 import { connectStation, publishStation } from './operator';
@@ -164,7 +164,9 @@ async function charge(cpo: Company, emsp: Company): Promise<void> {
 async function restartAndSignIn(page: Page, node: NodeProcess): Promise<void> {
   await page.goto('about:blank');
   await page.context().clearCookies();
-  const link = await node.startWithLink();
+  const log = await node.startAgain();
+  expect(log).not.toContain('#code=');
+  const link = (await tomada('company', 'open', '--data', node.company.data)).trim();
   await page.route('**/sign-in', (route) =>
     (route.request().method() === 'POST' ? route.abort('timedout') : route.fallback()));
   await page.goto(link);

@@ -18,8 +18,9 @@ internal static class StartCommand
         There you create a company, or restore one from its backup directory. The node then runs
         until you press Ctrl-C. Anyone who has the link can do the set-up.
 
-        With an existing data directory, it runs the node and prints a sign-in link for the staff
-        app. The other options apply only to the set-up. In a service, use 'tomada node'.
+        With an existing data directory, it runs the node. On a terminal, it also prints a sign-in
+        link for the staff app. The other options apply only to the set-up. In a service, use
+        'tomada node'.
 
         Example: tomada start --data aratu
         """;
@@ -69,17 +70,29 @@ internal static class StartCommand
         }
 
         Task node = Task.Run(() => NodeHost.RunAsync(directory, stop), CancellationToken.None);
-        // After a set-up, the browser is already open.
-        await OnceStartedAsync(node, async () =>
+        if (Console.IsOutputRedirected)
         {
-            string link = await OpenCommand.PrintLinkAsync(directory, [], stop);
-            if (!isNew)
+            // Anyone who reads the log could use a link.
+            Console.WriteLine(
+                "To get a sign-in link for the staff app, run: tomada company open --data "
+                + ShellWord.Of(directory));
+        }
+        else
+        {
+            await OnceStartedAsync(node, async () =>
             {
-                OpenCommand.Show(link);
-            }
+                string link = await OpenCommand.PrintLinkAsync(directory, [], stop);
 
-            return true;
-        });
+                // After a set-up, the browser is already open.
+                if (!isNew)
+                {
+                    OpenCommand.Show(link);
+                }
+
+                return true;
+            });
+        }
+
         if (isComplete)
         {
             await OnceStartedAsync(node, () => TryResumeAsync(directory, stop));

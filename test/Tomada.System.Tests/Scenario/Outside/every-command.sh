@@ -77,10 +77,11 @@ set_up_in_the_browser() {
   soon '#setup=' cat eco.log
   link=$(found 'http\S+')
   ok 'signInCode' get "${link%/company*}/setup/company" -d "{\"secret\": \"${link#*=}\", $form}"
-  soon '#code=' cat eco.log
+  soon 'tomada company open' cat eco.log
   soon 'RUNNING' tomada network status --data eco
   ok 'RUNNING' tomada status --data eco
   stop eco
+  rejected '' grep '#code=' eco.log
 }
 
 create_network() {
