@@ -42,6 +42,9 @@ public sealed class Machine
     /// <summary>The company and a number, such as br-aaa-1.</summary>
     public string Name { get; }
 
+    /// <summary>Further environment variables of its processes, as NAME=VALUE.</summary>
+    public IReadOnlyList<string> Variables { get; set; } = [];
+
     /// <summary>The address for clients.</summary>
     public IPAddress Address { get; }
 
@@ -226,7 +229,7 @@ public sealed class Machine
             [
                 "-c", "exec < /dev/null >> \"$0\" 2>&1; echo \"$HEADING\"; exec \"$@\"", LogFile,
                 "nsenter", $"--net=/run/netns/{_namespace.Name}", "env", .. Clock.Variables,
-                .. TestedProgram.CommandOf(Program), .. arguments,
+                .. Variables, .. TestedProgram.CommandOf(Program), .. arguments,
             ]);
         start.Environment["HEADING"] =
             $"--- {DateTime.UtcNow:HH:mm:ss.fff} tomada {string.Join(' ', arguments)}";

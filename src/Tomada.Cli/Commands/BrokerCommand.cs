@@ -86,13 +86,18 @@ internal static class BrokerCommand
         string folder = MosquittoConf.Write(
             config.Company, directory, listen, config.DeviceNames, TimeProvider.System);
         string file = Path.Combine(folder, MosquittoConf.FileName);
+
+        // The operator chose this address for the listener without TLS.
+        string plain = IPAddress.IsLoopback(listen.Node.Address)
+            ? ""
+            : "\n      \"allowUnencrypted\": true,";
         Console.WriteLine($$"""
             Start the broker as the current user: mosquitto -c {{ShellWord.Of(file)}}
             Replace "mqtt" in {{NodeConfig.FileName}} with the following, then restart the node:
               "mqtt": {
                 "mode": "external",
                 "external": {
-                  "address": "{{listen.Node}}",
+                  "address": "{{listen.Node}}",{{plain}}
                   "user": "{{MosquittoConf.NodeUser}}",
                   "passwordFile": "{{MosquittoFiles.FolderName}}/{{MosquittoConf.NodePasswordFile}}"
                 }

@@ -72,6 +72,16 @@ internal sealed partial class EmbeddedGateway(
             {
                 // An external broker may have separate listeners for the node and for devices.
                 DeviceListener? external = DeviceListener.Find(dataDirectory, node.Mqtt);
+                if (external is null && node.Mqtt.External is { } own
+                    && !own.MaySkipTls(own.Address.Host)
+                    && Gateway.Read(file).BrokerAuthority is null)
+                {
+                    throw new GatewayConfigException(
+                        $"The secrets of stations would reach the broker at {own.Address} "
+                        + "unencrypted. Set mqtt.external.devices and "
+                        + "mqtt.external.devicesAuthority in tomada.json.");
+                }
+
                 GatewayOptions options = new()
                 {
                     ConfigFile = file,

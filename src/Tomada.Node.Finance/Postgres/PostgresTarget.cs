@@ -72,8 +72,8 @@ internal sealed partial class PostgresTarget : IAsyncDisposable
         // Npgsql has no error code for this case.
         NpgsqlException when failure.Message.Contains("No SSL enabled", StringComparison.Ordinal) =>
             UserException.Configuration(
-                $"PostgreSQL at {Name} does not offer TLS, which the URL's sslmode requires. Turn "
-                + "on 'ssl' on the server, or change sslmode."),
+                $"PostgreSQL at {Name} does not offer TLS. Turn on 'ssl' on the server. On a "
+                + "private network, you can set sslmode=disable in the URL instead."),
         NpgsqlException or TimeoutException or IOException or SocketException =>
             UserException.Unreachable(
                 $"Cannot use PostgreSQL at {Name}: {Cause(failure).TrimEnd('.')}. Check that the "
@@ -139,15 +139,25 @@ internal sealed partial class PostgresTarget : IAsyncDisposable
             Timeout = (int)PostgresLimits.ConnectTimeout.TotalSeconds,
             CommandTimeout = (int)PostgresLimits.StatementTimeout.TotalSeconds,
         };
-        foreach (string parameter in url.Query.TrimStart('?')
-            .Split('&', StringSplitOptions.RemoveEmptyEntries))
+        string[][] parameters = Array.ConvertAll(
+            url.Query.TrimStart('?').Split('&', StringSplitOptions.RemoveEmptyEntries),
+            each => Array.ConvertAll(each.Split('=', 2), Uri.UnescapeDataString));
+        Array.ForEach(parameters, each => Apply(settings, each));
+
+        // libpq's default would send the password to anyone who can intercept the connection.
+        bool hasMode = parameters.Any(each => each[0] == "sslmode");
+        if (!hasMode && !settings.Host!.Split(',').All(IsLocal))
         {
-            Apply(settings, Array.ConvertAll(parameter.Split('=', 2), Uri.UnescapeDataString));
+            settings.SslMode = SslMode.VerifyFull;
         }
 
-        VerifyAsLibpq(settings, url.Query.Contains("sslmode=", StringComparison.Ordinal));
+        VerifyAsLibpq(settings, hasMode);
         return settings;
     }
+
+    /// <summary>A host that begins with a slash or an at sign is a Unix socket.</summary>
+    private static bool IsLocal(string host) =>
+        host is ['/' or '@', ..] || HostPort.IsLoopback(host);
 
     /// <summary>Npgsql ignores a root certificate in the mode require, and trusts the system's
     /// authorities without one. libpq does neither.</summary>

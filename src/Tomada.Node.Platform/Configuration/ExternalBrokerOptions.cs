@@ -9,8 +9,10 @@ public sealed record ExternalBrokerOptions
     /// <summary>Where it listens for the node.</summary>
     public required HostPort Address { get; init; }
 
+    public required bool UsesTls { get; init; }
+
     /// <summary>
-    /// Certificates in PEM of which one must have signed the broker's; null: no TLS.
+    /// Certificates in PEM of which one must have signed the broker's; null for the system's.
     /// </summary>
     public string? AuthorityPem { get; init; }
 

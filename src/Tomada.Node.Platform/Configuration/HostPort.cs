@@ -28,6 +28,12 @@ public sealed record HostPort(string Host, int Port)
     /// <summary>Present if a web server listens here, which passes peers on to a node.</summary>
     public PageOrigin? Url { get; private init; }
 
+    /// <summary>Returns whether a connection to a host stays on this machine. Of all names, only
+    /// localhost counts, because others can resolve to any address.</summary>
+    public static bool IsLoopback(string host) =>
+        host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
+        || (IPAddress.TryParse(host, out IPAddress? address) && IPAddress.IsLoopback(address));
+
     public static HostPort Of(PageOrigin url)
     {
         // Uri rejects some host names that an origin may have.

@@ -94,7 +94,8 @@ public enum MqttMode
 /// write every dn/ topic of the company.</param>
 /// <param name="PasswordFile">The path of a file that contains only the user's password.</param>
 /// <param name="Authority">The path of a PEM file with the certificate authority that signed the
-/// broker's certificate. Default: no TLS, so use a private network.</param>
+/// broker's certificate. Default: the system's authorities, or no TLS if address is on loopback.
+/// </param>
 /// <param name="Group">The name of the shared subscription. Keep it secret, because a client that
 /// joins the group takes messages away from the node. Default: derived from the password.</param>
 /// <param name="Workers">The number of connections that share the devices' messages. Default:
@@ -102,7 +103,10 @@ public enum MqttMode
 /// <param name="Devices">The broker's listener for devices with a secret. The built-in OCPP gateway
 /// and the driver app connect to it. Default: a listener from broker/mosquitto.conf.</param>
 /// <param name="DevicesAuthority">The path of a PEM file with the certificate authority for the
-/// listener in devices. Default: no TLS.</param>
+/// listener in devices. Required unless that listener is on loopback, where the default is no TLS.
+/// </param>
+/// <param name="AllowUnencrypted">Whether address and devices use no TLS if their authority is not
+/// set, even on another machine. Use it only on a private network. Default: false.</param>
 public sealed record ExternalMqttConfig(
     HostPort Address,
     string User,
@@ -111,7 +115,8 @@ public sealed record ExternalMqttConfig(
     string? Group = null,
     int? Workers = null,
     IPEndPoint? Devices = null,
-    string? DevicesAuthority = null)
+    string? DevicesAuthority = null,
+    bool? AllowUnencrypted = null)
 {
     /// <summary>The default number of workers.</summary>
     public const int UsualWorkers = 2;
@@ -133,19 +138,34 @@ public sealed record ExternalMqttConfig(
             .OptionalValue(
                 6, "workers", x => x.Workers, Codecs.Int(1, ExternalBrokerOptions.WorkersMax))
             .Optional(7, "devices", x => x.Devices, AddressCodec.EndPoint)
-            .Optional(8, "devicesAuthority", x => x.DevicesAuthority, Codecs.Text(1, PathMax));
+            .Optional(8, "devicesAuthority", x => x.DevicesAuthority, Codecs.Text(1, PathMax))
+            .OptionalValue(9, "allowUnencrypted", x => x.AllowUnencrypted, Codecs.Bool);
+
+    /// <summary>Returns whether a password may be sent to a host without TLS.</summary>
+    public bool MaySkipTls(string host) => AllowUnencrypted == true || HostPort.IsLoopback(host);
 
     /// <summary>Reads the password and certificate files.</summary>
     /// <param name="dataDirectory">Where relative paths start.</param>
-    /// <exception cref="DataDirectoryException">A file cannot be read.</exception>
+    /// <exception cref="DataDirectoryException">A file cannot be read, or the secrets of devices
+    /// would cross a network unencrypted.</exception>
     public ExternalBrokerOptions Read(string dataDirectory)
     {
+        // The codec does not check this, because a backup with such settings must still restore.
+        if (Devices is not null && DevicesAuthority is null && !MaySkipTls($"{Devices.Address}"))
+        {
+            throw new DataDirectoryException(
+                $"The secrets of devices would reach the broker at {Devices} unencrypted. Set "
+                + "mqtt.external.devicesAuthority in tomada.json. On a private network, you can "
+                + "set mqtt.external.allowUnencrypted instead.");
+        }
+
         string password = ReadText(dataDirectory, PasswordFile).Trim();
         return new()
         {
             Address = Address,
             User = User,
             Password = password,
+            UsesTls = Authority is not null || !MaySkipTls(Address.Host),
             AuthorityPem = Authority is null ? null : ReadText(dataDirectory, Authority),
             Group = Group ?? SecretGroup(password),
             Workers = Workers ?? UsualWorkers,

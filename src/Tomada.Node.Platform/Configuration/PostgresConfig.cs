@@ -4,7 +4,8 @@ namespace Tomada.Node.Configuration;
 
 /// <summary>The PostgreSQL database that receives the ledger's history.</summary>
 /// <param name="Url">The database, such as postgresql://tomada@db.example/reports. It accepts the
-/// parameters sslmode, sslrootcert, channel_binding and host.</param>
+/// parameters sslmode, sslrootcert, channel_binding and host. Without sslmode, a server on another
+/// machine must pass verify-full.</param>
 /// <param name="PasswordFile">A file that contains only the password. A relative path starts in the
 /// data directory. Default: the password in the URL, in PGPASSWORD or in ~/.pgpass.</param>
 /// <param name="Schema">The schema for the tables. Default: tomada.</param>

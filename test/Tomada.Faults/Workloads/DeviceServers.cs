@@ -75,6 +75,12 @@ public sealed class DeviceServers : IDisposable
         {
             Mqtt = new MqttConfig(MqttMode.External, null, External: external),
         });
+
+        // The last release rejects this setting in tomada.json, but ignores its variable.
+        foreach (Machine each in Site.Machines)
+        {
+            each.Variables = ["TOMADA_MQTT_EXTERNAL_ALLOW_UNENCRYPTED=true"];
+        }
     }
 
     /// <summary>Counts the logins of cars and stations, including the gateway's.</summary>

@@ -1,6 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
@@ -16,6 +20,44 @@ namespace Tomada.Node.Devices.Tests;
 public sealed class BrokerWorkerTests
 {
     private static readonly TimeSpan s_watchdog = Eventually.Timeout;
+
+    [Fact]
+    public async Task Without_an_authority_a_self_signed_broker_gets_no_password()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        using ECDsa key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        CertificateRequest request = new("CN=127.0.0.1", key, HashAlgorithmName.SHA256);
+        SubjectAlternativeNameBuilder names = new();
+        names.AddIpAddress(IPAddress.Loopback);
+        request.CertificateExtensions.Add(names.Build());
+        DateTimeOffset now = TimeProvider.System.GetUtcNow();
+        using X509Certificate2 certificate =
+            request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
+        using TcpListener broker = new(IPAddress.Loopback, 0);
+        broker.Start();
+        await using BrokerWorker worker =
+            Worker((IPEndPoint)broker.LocalEndpoint, TimeProvider.System, usesTls: true);
+        worker.Start();
+
+        using TcpClient node = await broker.AcceptTcpClientAsync(stop);
+        byte[] first = new byte[1];
+        await node.Client.ReceiveAsync(first, SocketFlags.Peek, stop);
+        const byte TlsHandshake = 22;
+        Assert.Equal(TlsHandshake, first[0]);
+        await using SslStream tls = new(node.GetStream());
+        int received = 0;
+        try
+        {
+            await tls.AuthenticateAsServerAsync(new() { ServerCertificate = certificate }, stop);
+            received = await tls.ReadAsync(first, stop);
+        }
+        catch (Exception ended) when (ended is IOException or AuthenticationException)
+        {
+            // The node may end the connection during the handshake or after it.
+        }
+
+        Assert.Equal(0, received);
+    }
 
     [Fact]
     public async Task A_refused_subscription_is_tried_again_until_the_broker_allows_it()
@@ -135,10 +177,12 @@ public sealed class BrokerWorkerTests
         }
     }
 
-    private static BrokerWorker Worker(IPEndPoint address, TimeProvider wall) => new(
+    private static BrokerWorker Worker(
+        IPEndPoint address, TimeProvider wall, bool usesTls = false) => new(
         new ExternalBrokerOptions
         {
             Address = HostPort.Parse(address.ToString()),
+            UsesTls = usesTls,
             User = "node",
             Password = "secret",
             Group = "test",

@@ -18,6 +18,10 @@ namespace Tomada.Node.Devices.Broker;
 /// </summary>
 internal sealed class BrokerWorker : IAsyncDisposable
 {
+    private const string TlsAdvice =
+        " The node uses TLS. Set mqtt.external.authority for a private certificate authority, or "
+        + "mqtt.external.allowUnencrypted for a broker without TLS on a private network.";
+
     private readonly ExternalBrokerOptions _options;
     private readonly string _clientId;
     private readonly string _filter;
@@ -145,11 +149,12 @@ internal sealed class BrokerWorker : IAsyncDisposable
             .WithCredentials(options.User, options.Password)
             .WithKeepAlivePeriod(DeviceLimits.HeartbeatInterval)
             .WithTimeout(BrokerLimits.CommunicationTimeout);
-        return options.AuthorityPem is null
+        return !options.UsesTls
             ? builder
             : builder.WithTlsOptions(tls => tls
                 .UseTls()
                 .WithTargetHost(options.Address.Host)
+                .WithRevocationMode(X509RevocationMode.NoCheck)
                 .WithCertificateValidationHandler(shown => IsTrusted(shown, options.AuthorityPem)));
     }
 
@@ -163,8 +168,13 @@ internal sealed class BrokerWorker : IAsyncDisposable
         or InvalidOperationException or ObjectDisposedException;
 
     private static bool IsTrusted(
-        MqttClientCertificateValidationEventArgs shown, string authorityPem)
+        MqttClientCertificateValidationEventArgs shown, string? authorityPem)
     {
+        if (authorityPem is null)
+        {
+            return shown.SslPolicyErrors == SslPolicyErrors.None;
+        }
+
         if ((shown.SslPolicyErrors & ~SslPolicyErrors.RemoteCertificateChainErrors) != 0)
         {
             return false;
@@ -210,7 +220,8 @@ internal sealed class BrokerWorker : IAsyncDisposable
             }
             catch (Exception failed) when (IsTransport(failed))
             {
-                BrokerLog.Lost(_logger, Name, failed.Message);
+                bool isTlsByDefault = _options is { UsesTls: true, AuthorityPem: null };
+                BrokerLog.Lost(_logger, Name, failed.Message + (isTlsByDefault ? TlsAdvice : ""));
             }
 
             BrokerMetrics.Lost();

@@ -83,7 +83,7 @@ public sealed record DeviceListener(IPEndPoint Address, string? AuthorityFile)
     private static IPAddress? AddressOf(string host, AddressFamily family)
     {
         _ = IPAddress.TryParse(host, out IPAddress? address);
-        if (host == "localhost" || (address is not null && IPAddress.IsLoopback(address)))
+        if (HostPort.IsLoopback(host))
         {
             return family == AddressFamily.InterNetwork
                 ? IPAddress.Loopback

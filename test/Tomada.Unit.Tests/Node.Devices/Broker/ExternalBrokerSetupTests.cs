@@ -1,4 +1,5 @@
 using System.Net;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices.Broker;
 using Tomada.Primitives;
@@ -35,6 +36,46 @@ public sealed class ExternalBrokerSetupTests : IDisposable
 
         IPEndPoint named = IPEndPoint.Parse("127.0.0.1:7");
         Assert.Equal(new DeviceListener(named, null), Find(external with { Devices = named }));
+    }
+
+    [Theory]
+    [InlineData("broker.example:8883", null, null, true)]
+    [InlineData("broker.example:8883", null, false, true)]
+    [InlineData("192.0.2.7:1883", null, null, true)]
+    [InlineData("[2001:db8::7]:1883", null, null, true)]
+    [InlineData("localhost.example:1883", null, null, true)]
+    [InlineData("127.0.0.1:8883", "file", null, true)]
+    [InlineData("broker.example:8883", "file", true, true)]
+    [InlineData("broker.example:1883", null, true, false)]
+    [InlineData("localhost:1883", null, null, false)]
+    [InlineData("127.0.0.1:1883", null, null, false)]
+    [InlineData("[::1]:1883", null, null, false)]
+    public void The_node_uses_TLS_unless_the_broker_is_local_or_the_operator_declines(
+        string address, string? authority, bool? isDeclined, bool usesTls)
+    {
+        File.WriteAllText(Path.Combine(_data.Path, "file"), "text");
+        ExternalMqttConfig external =
+            new(HostPort.Parse(address), "node", "file", authority, AllowUnencrypted: isDeclined);
+        Assert.Equal(
+            usesTls,
+            BrokerWorker.OptionsFor(external.Read(_data.Path), "worker").Build()
+                .ChannelOptions.TlsOptions?.UseTls == true);
+    }
+
+    [Fact]
+    public void The_secrets_of_devices_cross_a_network_unencrypted_only_if_the_operator_allows_it()
+    {
+        File.WriteAllText(Path.Combine(_data.Path, "file"), "text");
+        ExternalMqttConfig external = new(
+            HostPort.Parse("192.0.2.7:8885"), "node", "file", "file",
+            Devices: IPEndPoint.Parse("192.0.2.7:1883"));
+        Assert.Contains(
+            "devicesAuthority",
+            Assert.Throws<DataDirectoryException>(() => external.Read(_data.Path)).Message,
+            StringComparison.Ordinal);
+        (external with { DevicesAuthority = "file" }).Read(_data.Path);
+        (external with { AllowUnencrypted = true }).Read(_data.Path);
+        (external with { Devices = IPEndPoint.Parse("127.0.0.1:1883") }).Read(_data.Path);
     }
 
     [Fact]

@@ -27,6 +27,24 @@ public sealed class SettingTests
     }
 
     [Theory]
+    [InlineData("db.example/db", SslMode.VerifyFull)]
+    [InlineData("192.0.2.7/db?sslrootcert=ca.pem", SslMode.VerifyFull)]
+    [InlineData("[2001:db8::7]/db", SslMode.VerifyFull)]
+    [InlineData("localhost.example/db", SslMode.VerifyFull)]
+    [InlineData("localhost/db?host=db.example", SslMode.VerifyFull)]
+    [InlineData("localhost/db?host=/run/postgresql,db.example", SslMode.VerifyFull)]
+    [InlineData("db.example/db?sslrootcert=sslmode=.pem", SslMode.VerifyFull)]
+    [InlineData("db.example/db?sslmode=disable", SslMode.Disable)]
+    [InlineData("db.example/db?sslmode=prefer", SslMode.Prefer)]
+    [InlineData("db.example/db?host=/run/postgresql", SslMode.Prefer)]
+    [InlineData("localhost/db", SslMode.Prefer)]
+    [InlineData("127.0.0.1/db", SslMode.Prefer)]
+    [InlineData("[::1]/db", SslMode.Prefer)]
+    public void A_server_is_verified_unless_it_is_local_or_the_url_has_a_mode(
+        string rest, SslMode mode) =>
+        Assert.Equal(mode, PostgresTarget.Parse($"postgresql://{rest}").SslMode);
+
+    [Theory]
     [InlineData("sslmode=require&sslrootcert=ca.pem", SslMode.VerifyCA, "ca.pem")]
     [InlineData("sslrootcert=ca.pem&sslmode=verify-full", SslMode.VerifyFull, "ca.pem")]
     [InlineData("sslrootcert=system&channel_binding=require", SslMode.VerifyFull, null)]
