@@ -69,16 +69,19 @@ externalBroker:
   address: ""
   user: node
   passwordSecret: {}
-  # A Secret reference to the broker's certificate authority (PEM). Without it, there is no TLS.
+  # A Secret reference to the broker's certificate authority (PEM). Default: the system's authorities.
+  # For a broker without TLS, set settings.mqtt.external.allowUnencrypted.
   authoritySecret: {}
 
 # Set the URL, without a password, to write the ledger's history to PostgreSQL.
 postgres:
+  # The node verifies the server's certificate, unless the URL has another sslmode.
   url: ""
   passwordSecret: {}
   # A Secret reference to a certificate authority. Add sslrootcert=/secrets/postgres-ca.pem to url.
   authoritySecret: {}
 
+# Required: set ship or enabled, with a claim and a passphrase, or else set declined.
 backup:
   # Whether the node ships its changes to the claim every second, and writes a backup every day.
   ship: false
@@ -92,6 +95,8 @@ backup:
   deadlineSeconds: 21600
   resources:
     requests: { cpu: 100m, memory: 512Mi }
+  # Whether to run without these backups, for a test or because another tool saves the volume.
+  declined: false
 
 followers:
   replicas: 0

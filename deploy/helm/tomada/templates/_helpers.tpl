@@ -127,8 +127,10 @@ tomada.json from another machine.
 {{- $_ := set $all "page" (printf "https://%s" .) }}
 {{- $_ := set $all "onePort" true }}
 {{- end }}
-{{- if include "tomada.ships" . }}
-{{- $_ := set $all "backup" (dict "shipTo" "/backups" "passphraseFile" "/secrets/backup-passphrase") }}
+{{- if $v.backup.passphraseSecret }}
+{{- $backup := dict "passphraseFile" "/secrets/backup-passphrase" }}
+{{- if include "tomada.ships" . }}{{ $_ := set $backup "shipTo" "/backups" }}{{ end }}
+{{- $_ := set $all "backup" $backup }}
 {{- end }}
 {{- with $v.externalBroker }}
 {{- if .address }}

@@ -1,3 +1,6 @@
+{{- if not (or .Values.backup.ship .Values.backup.enabled .Values.backup.declined) }}
+{{- fail "No backup is set, so the volume would hold the only copy of your company's keys. Set backup.ship, backup.claim and backup.passphraseSecret. To run without backups, set backup.declined." }}
+{{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

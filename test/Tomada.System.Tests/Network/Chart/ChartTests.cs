@@ -43,6 +43,34 @@ public sealed class ChartTests
         StringComparison.Ordinal);
 
     [Fact]
+    public async Task The_chart_renders_only_if_a_backup_is_set_or_declined()
+    {
+        CheckLevel.RequireLong();
+        CheckLevel.RequireTool("helm", Tool.IsInstalled("helm"));
+        CancellationToken stop = TestContext.Current.CancellationToken;
+
+        Ended without = await RenderAsync("backup.enabled=false");
+        Assert.Equal(1, without.ExitCode);
+        Assert.Contains("backup.declined", without.Errors, StringComparison.Ordinal);
+        foreach (string choice in (string[])["declined", "ship", "enabled"])
+        {
+            Ended ended = await RenderAsync($"backup.enabled=false,backup.{choice}=true");
+            Assert.True(ended.ExitCode == 0, ended.Errors);
+
+            // A manual backup in the node's pod is then encrypted too.
+            Assert.Contains("passphraseFile", ended.Output, StringComparison.Ordinal);
+        }
+
+        async Task<Ended> RenderAsync(string settings)
+        {
+            await using OutsideProcess helm =
+                OutsideProcess.Start("helm", ["template", s_chart, "-f", "-", "--set", settings]);
+            await helm.WriteAsync(Values, stop);
+            return await helm.EndAsync(stop);
+        }
+    }
+
+    [Fact]
     public Task The_chart_installs_and_its_pods_run_fail_over_and_restore()
     {
         CheckLevel.RequireLong();
