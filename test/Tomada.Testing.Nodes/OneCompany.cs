@@ -2,6 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
+using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
@@ -27,6 +28,7 @@ public sealed class OneCompany : IAsyncLifetime
     private readonly byte[] _secret = RandomNumberGenerator.GetBytes(32);
     private NodeKeys _keys = null!;
     private Genesis _genesis = null!;
+    private ReplicationLoop _loop = null!;
     private CancellationTokenSource _stop = new();
     private Task _running = Task.CompletedTask;
 
@@ -39,6 +41,9 @@ public sealed class OneCompany : IAsyncLifetime
     public static TariffId TariffName { get; } = new(Company, "dc");
 
     internal Rules Rules { get; init; } = Rules.Default;
+
+    /// <summary>In a simulated network, a client without a token sees every trip.</summary>
+    internal bool IsSimulated { get; init; } = true;
 
     internal LedgerClient Desk { get; private set; } = null!;
 
@@ -73,7 +78,7 @@ public sealed class OneCompany : IAsyncLifetime
             [_keys.SignedMember(Company, "Alfa")],
             Rules,
             Now(),
-            Simulated: false);
+            IsSimulated);
         _genesis = new Genesis(draft, [_keys.SignIdentity(draft.SignedMessage())]);
         await OpenAsync();
         await LiveAsync();
@@ -95,7 +100,7 @@ public sealed class OneCompany : IAsyncLifetime
     {
         _stop = new CancellationTokenSource();
         Store = NodeStore.Open(_directory);
-        ReplicationLoop loop = ReplicationLoop.Open(
+        _loop = ReplicationLoop.Open(
             _genesis,
             Company,
             _keys,
@@ -104,19 +109,24 @@ public sealed class OneCompany : IAsyncLifetime
             _time,
             NullLogger.Instance,
             Metrics);
-        (Desk, Log) = (loop.Desk, loop.Log);
-        _running = Task.Run(() => loop.RunAsync(_stop.Token));
+        (Desk, Log) = (_loop.Desk, _loop.Log);
+        _running = Task.Run(() => _loop.RunAsync(_stop.Token));
         Host = await StartHostAsync(new AddressRate(100_000, 100_000, TimeSpan.FromSeconds(1)));
         Client = new ApiClient(Host.Endpoint);
     }
 
     /// <summary>Ends the node; the path of its directory.</summary>
-    internal async Task<string> CloseAsync()
+    internal async Task<string> CloseAsync(bool writesSnapshot = false)
     {
         Client.Dispose();
         await Host.DisposeAsync();
         await _stop.CancelAsync();
         await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (writesSnapshot)
+        {
+            _loop.WriteSnapshotAtStop(replayMin: 1);
+        }
+
         Store.Dispose();
         _stop.Dispose();
         return _directory;
@@ -135,6 +145,10 @@ public sealed class OneCompany : IAsyncLifetime
         PublicApiHost.StartAsync(
             new IPEndPoint(IPAddress.Loopback, 0), Desk, Store, Log, Metrics, wall ?? _time,
             NullLogger.Instance, rate: rate, live: live);
+
+    internal string CreateToken() => new ReaderToken(
+        Desk.State.Network, _keys.IdentityKey, Now().Plus(TimeSpan.FromDays(300)))
+        .Sign(_keys.SignIdentity);
 
     /// <summary>One more block with one applied transaction.</summary>
     internal Task<TransactionResult> AddBlockAsync() =>
@@ -178,7 +192,7 @@ public sealed class OneCompany : IAsyncLifetime
         await ApplyAsync(new ClosePeriod(1));
     }
 
-    private async Task JumpToAsync(Timestamp time)
+    internal async Task JumpToAsync(Timestamp time)
     {
         _time.JumpTo(time);
 

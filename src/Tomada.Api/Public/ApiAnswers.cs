@@ -54,6 +54,7 @@ namespace Tomada.Api.Public;
 [JsonSerializable(typeof(StateRowAnswer))]
 [JsonSerializable(typeof(ArchivedRecordAnswer))]
 [JsonSerializable(typeof(ConsistencyAnswer))]
+[JsonSerializable(typeof(ReadableLogAnswer))]
 [JsonSerializable(typeof(ExportManifestAnswer))]
 [JsonSerializable(typeof(StatisticsAnswer))]
 [JsonSerializable(typeof(StatusAnswer))]

@@ -77,11 +77,13 @@ public sealed record BlockAnswer : BlockSummaryAnswer
 /// <param name="Type">The type of the entry.</param>
 /// <param name="Transaction">The transaction, if the type is TRANSACTION.</param>
 /// <param name="Effects">The changes that the rules made, if the type is RULE.</param>
+/// <param name="Withheld">Present if the type is RULE and the effects are withheld.</param>
 public sealed record EntryAnswer(
     long Index,
     EntryType Type,
     TransactionAnswer? Transaction = null,
-    IEnumerable<LedgerRecord<Effect>>? Effects = null);
+    IEnumerable<LedgerRecord<Effect>>? Effects = null,
+    WithheldAnswer? Withheld = null);
 
 /// <summary>A transaction that is included in a block.</summary>
 /// <param name="Id">The transaction id.</param>
@@ -96,6 +98,8 @@ public sealed record EntryAnswer(
 /// <param name="Time">The time of its block.</param>
 /// <param name="Body">The content, which depends on `kind`.</param>
 /// <param name="Effects">The changes that it made. Empty if it was rejected.</param>
+/// <param name="Withheld">Present if the transaction concerns a withheld trip. The body and the
+/// effects are then empty, and a rejection has only its codes.</param>
 public sealed record TransactionAnswer(
     TransactionId Id,
     long Height,
@@ -108,7 +112,8 @@ public sealed record TransactionAnswer(
     OutcomeAnswer Outcome,
     Timestamp Time,
     BodyRecord Body,
-    IEnumerable<LedgerRecord<Effect>> Effects);
+    IEnumerable<LedgerRecord<Effect>> Effects,
+    WithheldAnswer? Withheld = null);
 
 /// <summary>The outcome of a transaction.</summary>
 /// <param name="Code">APPLIED, or the class of the rejection.</param>

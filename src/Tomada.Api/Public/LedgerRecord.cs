@@ -66,7 +66,11 @@ public sealed class LedgerRecord<TOne, TOther>(Action<Utf8JsonWriter> write) : L
 
 /// <summary>A transaction's body. The `kind` field next to it names its type.</summary>
 [JsonConverter(typeof(LedgerRecordConverter))]
-public sealed class BodyRecord(Action<Utf8JsonWriter> write) : LedgerRecord(write);
+public sealed class BodyRecord(Action<Utf8JsonWriter> write) : LedgerRecord(write)
+{
+    /// <summary>Takes the place of a withheld body.</summary>
+    public static BodyRecord Empty { get; } = new(json => json.WriteRawValue("{}"));
+}
 
 public sealed class LedgerRecordConverter : JsonConverter<LedgerRecord>
 {

@@ -38,6 +38,8 @@ public sealed record ConsistencyAnswer(
 /// Verifying it needs only a policy. Null until a quorum has cosigned a checkpoint that covers the
 /// block.</param>
 /// <param name="Archived">Present if the record is absent because it is archived.</param>
+/// <param name="ProofWithheld">True if the state has a withheld trip, whose stops could be guessed
+/// from the hashes of a proof. The response then has the record, but no proof.</param>
 public sealed record StateRowAnswer(
     long Height,
     Digest Path,
@@ -55,7 +57,8 @@ public sealed record StateRowAnswer(
     string Certificate,
     string Bytes,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] string? Receipt,
-    ArchivedRecordAnswer? Archived = null);
+    ArchivedRecordAnswer? Archived = null,
+    bool? ProofWithheld = null);
 
 /// <summary>
 /// An archived trip or ad hoc session, with a proof that can be verified offline.
@@ -70,6 +73,7 @@ public sealed record StateRowAnswer(
 /// <param name="Proof">The StateAnswer for the batch, in hexadecimal.</param>
 /// <param name="Receipt">A StateReceipt for `proof`. Null until the block is cosigned.</param>
 /// <param name="Row">The part of `record` that you requested by table and key.</param>
+/// <param name="ProofWithheld">True if the response has no proof, as in a state record.</param>
 public sealed record ArchivedRecordAnswer(
     long Height,
     int Batch,
@@ -79,7 +83,8 @@ public sealed record ArchivedRecordAnswer(
     IEnumerable<Digest> MerklePath,
     string Proof,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] string? Receipt,
-    JsonElement? Row = null);
+    JsonElement? Row = null,
+    bool? ProofWithheld = null);
 
 /// <summary>
 /// Proof that a member signed two conflicting messages. To verify it offline, check the Ed25519

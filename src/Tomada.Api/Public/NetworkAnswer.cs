@@ -27,8 +27,8 @@ namespace Tomada.Api.Public;
 /// none.</param>
 /// <param name="RestrictedAudit">True if only members and admitted auditors can read entries.
 /// Otherwise absent.</param>
-/// <param name="Reader">The member's id or the auditor's name, if the audit is restricted and the
-/// request has a valid reader token. Otherwise absent.</param>
+/// <param name="Reader">The member's id or the auditor's name, if the request has a valid reader
+/// token. Otherwise absent.</param>
 /// <param name="Follower">How far behind this node is. Present only on a follower.</param>
 public sealed record NetworkAnswer(
     Digest Id,

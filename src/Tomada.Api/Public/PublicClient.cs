@@ -40,8 +40,8 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
     public Uri Address => address;
 
     /// <summary>
-    /// Returns a reader token. It is called when the node responds with 401, so a client keeps
-    /// working when the members restrict the audit or its token expires.
+    /// Returns a reader token. It is called when a response asks for one, so a client keeps seeing
+    /// everything when its token expires.
     /// </summary>
     public Func<CancellationToken, Task<string>>? GetToken { get; init; }
 
@@ -49,7 +49,7 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
 
     /// <summary>Creates a client for the demo, a fleet or a benchmark.</summary>
     /// <param name="node">The node's addresses.</param>
-    /// <param name="dataDirectory">Its directory, if the audit can be restricted.</param>
+    /// <param name="dataDirectory">Its directory, unless the network is simulated and public.</param>
     public static PublicClient ForSimulation(NodeEndpoints node, string? dataDirectory = null) =>
         new(new Uri($"http://{node.Http}"), s_simulationTimeout)
         {
@@ -197,7 +197,7 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
         string path, CancellationToken stop, int bytesMax = ResponseBytesMax)
     {
         Response response = await SendOnceAsync(path, bytesMax, stop);
-        if (response.Status != HttpStatusCode.Unauthorized || GetToken is null)
+        if (!response.AsksForToken || GetToken is null)
         {
             return response;
         }
@@ -220,7 +220,9 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
                 request, HttpCompletionOption.ResponseHeadersRead, late.Token);
             await response.Content.LoadIntoBufferAsync(bytesMax, late.Token);
             byte[] body = await response.Content.ReadAsByteArrayAsync(stop);
-            return new Response(new Uri(address, path), response.StatusCode, body);
+            return new Response(
+                new Uri(address, path), response.StatusCode, body,
+                response.Headers.WwwAuthenticate.Count > 0);
         }
         catch (Exception failure) when (failure is HttpRequestException or IOException)
         {
@@ -236,7 +238,7 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
         $"Cannot read from the node at {address}: {why}. Check the address, and that the node is "
         + "running.");
 
-    private sealed record Response(Uri Url, HttpStatusCode Status, byte[] Body)
+    private sealed record Response(Uri Url, HttpStatusCode Status, byte[] Body, bool AsksForToken)
     {
         /// <summary>The node's explanation of an error. Other servers send none.</summary>
         public string? Problem

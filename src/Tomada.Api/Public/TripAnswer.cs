@@ -14,6 +14,7 @@ namespace Tomada.Api.Public;
 /// <param name="Reason">The reason for a rejection.</param>
 /// <param name="Legs">The legs in driving order. For a rejected trip, the requested legs.</param>
 /// <param name="Transaction">The ProposeTrip transaction.</param>
+/// <param name="Withheld">Present if the legs and the reason are withheld.</param>
 public sealed record TripAnswer(
     TripId Id,
     CompanyId Home,
@@ -22,7 +23,8 @@ public sealed record TripAnswer(
     Timestamp? DecideBy,
     string? Reason,
     IEnumerable<LegAnswer> Legs,
-    TripId Transaction);
+    TripId Transaction,
+    WithheldAnswer? Withheld = null);
 
 /// <summary>One charging stop of a trip.</summary>
 /// <param name="Number">The leg number, starting at 1.</param>

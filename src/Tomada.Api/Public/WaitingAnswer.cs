@@ -16,6 +16,7 @@ namespace Tomada.Api.Public;
 /// <param name="Legs">The legs of its first choice, in driving order.</param>
 /// <param name="OtherChoices">The number of alternatives, which its ProposeTrip transaction
 /// lists.</param>
+/// <param name="Withheld">Present if the legs are withheld.</param>
 public sealed record WaitingAnswer(
     int Place,
     TripId Trip,
@@ -25,7 +26,8 @@ public sealed record WaitingAnswer(
     Timestamp Until,
     Timestamp? SnoozedUntil,
     IEnumerable<WantedLegAnswer> Legs,
-    int OtherChoices);
+    int OtherChoices,
+    WithheldAnswer? Withheld = null);
 
 /// <summary>A leg that a trip is waiting for.</summary>
 /// <param name="Evse">The EVSE id, in the form company/name.</param>

@@ -34,7 +34,8 @@ internal sealed class ChainReader
         _head = head;
         _findings = findings;
         _progress = progress;
-        _log = new LogReader(mirror, head.Head.Size, findings);
+        _log = new LogReader(mirror, head.Size, findings);
+        findings.NoteWithheld(head.Size, head.Withheld);
         _tip = head.Genesis.NetworkId;
         _time = head.Genesis.Draft.Time;
         Trail = new MembershipTrail(head.Genesis);
@@ -91,7 +92,7 @@ internal sealed class ChainReader
         }
 
         EndsWithSeal = _entries.Count == 0 && Height > 0;
-        if (_entries.Count > 0 && _log.Read == _head.Head.Size)
+        if (_entries.Count > 0 && _log.Read == _head.Size)
         {
             _findings.Add(new Finding(
                 FindingClass.Chain,
@@ -103,7 +104,7 @@ internal sealed class ChainReader
     }
 
     /// <summary>Compares the whole with the head; after the last block.</summary>
-    public void Conclude() => _log.Conclude(_head.Head.Root);
+    public void Conclude() => _log.Conclude(_head.ReadRoot(_mirror));
 
     /// <summary>The first bytes of every seal: the pair of number 3 and a map.</summary>
     private static bool IsSeal(ReadOnlySpan<byte> bytes) =>
@@ -249,7 +250,7 @@ internal sealed class ChainReader
                 last));
         }
 
-        _progress?.Report(new AuditProgress("log", last + 1, _head.Head.Size));
+        _progress?.Report(new AuditProgress("log", last + 1, _head.Size));
     }
 
     private void Add(FindingClass kind, string what, long index) =>

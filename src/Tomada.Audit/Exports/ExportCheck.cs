@@ -41,7 +41,7 @@ public static class ExportCheck
             else
             {
                 ChainReader chain = new(mirror, head, findings, progress);
-                Compare(file, chain, new Part(from, to, head.Genesis.NetworkId, said), findings);
+                Compare(file, chain, new Part(from, to, head, said), findings);
                 chain.Conclude();
             }
         }
@@ -62,7 +62,7 @@ public static class ExportCheck
         using IExportRows lines =
             ParquetRows.IsIn(file) ? new ParquetRows(file) : new ExportLines(file);
         lines.Begin();
-        ExportSums sums = new(part.Network, part.From, part.To);
+        ExportSums sums = new(part.Head.Genesis.NetworkId, part.From, part.To);
         long rows = 0;
         foreach (LogBlock block in chain.Blocks())
         {
@@ -85,8 +85,17 @@ public static class ExportCheck
             }
         }
 
+        while (lines.Row is not null && lines.Index >= part.Head.Size && lines.Index < part.To)
+        {
+            lines.Next();
+        }
+
         Conclude(lines, findings);
-        if (part.Manifest is { } manifest)
+        if (part.To > part.Head.Size)
+        {
+            findings.Note("Rows of withheld entries and a manifest's totals are not checked.");
+        }
+        else if (part.Manifest is { } manifest)
         {
             CompareSums(manifest.RootElement, sums, findings);
         }
@@ -114,7 +123,11 @@ public static class ExportCheck
         }
 
         byte[] expected = lines.RowOf(block, at);
-        if (!lines.Row.AsSpan().SequenceEqual(expected))
+        if (IsWithheld(lines.Row) && !IsWithheld(expected))
+        {
+            Add(findings, "the export has this row as withheld. Export it again", index, block);
+        }
+        else if (!lines.Row.AsSpan().SequenceEqual(expected))
         {
             int same = lines.Row.AsSpan().CommonPrefixLength(expected);
             Add(
@@ -127,6 +140,8 @@ public static class ExportCheck
 
         lines.Next();
     }
+
+    private static bool IsWithheld(byte[] row) => row.AsSpan().IndexOf("\"withheld"u8) >= 0;
 
     private static void Conclude(IExportRows lines, FindingList findings)
     {
@@ -183,5 +198,5 @@ public static class ExportCheck
     private static void Add(FindingList findings, string what, long? index, LogBlock? block) =>
         findings.Add(new Finding(FindingClass.Export, what, "I15", block?.Seal.Height, index));
 
-    private sealed record Part(long From, long To, Digest Network, JsonDocument? Manifest);
+    private sealed record Part(long From, long To, MirrorHead Head, JsonDocument? Manifest);
 }

@@ -20,6 +20,9 @@ public sealed record AuditReport(
     /// <summary>The recovery blocks that the check passed through, lowest first.</summary>
     public ImmutableArray<AuditRecovery> Recoveries { get; init; } = [];
 
+    /// <summary>What the check could not cover, and why. These are not findings.</summary>
+    public ImmutableArray<string> Notes { get; init; } = [];
+
     /// <summary>Whether nothing is wrong.</summary>
     public bool Passed => Findings.IsEmpty;
 

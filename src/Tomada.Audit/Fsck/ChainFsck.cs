@@ -43,7 +43,7 @@ public static class ChainFsck
             queue.Finish();
             chain.Conclude();
             CheckHead(chain, head, policy, verify, findings);
-            findings.Count("entries", head.Head.Size, "entries");
+            findings.Count("entries", head.Size, "entries");
             findings.Count("blocks", blocks, "blocks");
             findings.Count("transactions", checks.Transactions, "transactions");
         }
@@ -68,9 +68,21 @@ public static class ChainFsck
             findings.Add(FindingClass.Cosignature, $"checkpoint: {refusal.Why}");
         }
 
-        if (chain.EndsWithSeal && HeadPolicy.Refuse(chain, head, verify) is { } finding)
+        if (!chain.EndsWithSeal || HeadPolicy.Refuse(chain, head, verify) is not { } finding)
+        {
+            return;
+        }
+
+        if (head.Withheld == 0)
         {
             findings.Add(finding);
+        }
+        else
+        {
+            // Each block in the mirror has its own certificate, so only the rest is unproven.
+            findings.Note(
+                $"The checkpoint is not verified. The members at block {chain.Height} did not "
+                + "cosign it, but withheld entries may have changed the members or their keys.");
         }
     }
 }

@@ -16,6 +16,7 @@ public sealed class MirrorFolder(string path)
 {
     public const string GenesisName = "genesis";
     public const string CheckpointName = "checkpoint";
+    public const string WithheldName = "withheld-from";
     public const string PolicyName = "policy";
     public const string CertificatesName = "certificate";
     public const string VotesName = "votes";

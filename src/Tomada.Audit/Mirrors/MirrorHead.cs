@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Transparency;
@@ -11,6 +12,14 @@ namespace Tomada.Audit;
 /// <param name="Head">What it says.</param>
 public sealed record MirrorHead(Genesis Genesis, SignedNote Note, Checkpoint Head)
 {
+    /// <summary>
+    /// The number of entries that the mirror has. Of the checkpoint's later entries it has only
+    /// the hashes, because the node withheld them.
+    /// </summary>
+    public long Size { get; private init; } = Head.Size;
+
+    public long Withheld => Head.Size - Size;
+
     /// <summary>Reads both; the genesis is checked, the checkpoint's signatures are not.</summary>
     /// <param name="mirror">The folder.</param>
     /// <param name="network">The network that is expected; null takes the genesis' word.</param>
@@ -27,7 +36,7 @@ public sealed record MirrorHead(Genesis Genesis, SignedNote Note, Checkpoint Hea
 
         string origin = Checkpoint.OriginOf(genesis.NetworkId);
         return head.Origin == origin
-            ? new MirrorHead(genesis, note, head)
+            ? new MirrorHead(genesis, note, head) { Size = ReadSize(mirror, head.Size) }
             : throw new MirrorException(
                 FindingClass.Log, $"checkpoint: its origin is {head.Origin}, not {origin}");
     }
@@ -67,4 +76,30 @@ public sealed record MirrorHead(Genesis Genesis, SignedNote Note, Checkpoint Hea
             : throw new MirrorException(
                 FindingClass.Signature, "genesis: not signed by all its founders");
     }
+
+    /// <summary>Returns the root that the mirror's entries must have.</summary>
+    /// <exception cref="MirrorException">The tiles do not link it to the checkpoint.</exception>
+    public Digest ReadRoot(MirrorFolder mirror)
+    {
+        if (Withheld == 0)
+        {
+            return Head.Root;
+        }
+
+        ReadNode nodes = Tiles.NodesOf(Head.Size, mirror.TileReader());
+        Digest root = MerkleTree.Root(Size, nodes);
+        return Size == 0 || MerkleTree.VerifyConsistency(
+            Size, root, Head.Size, Head.Root,
+            MerkleTree.Consistency(Size, Head.Size, nodes).AsSpan())
+            ? root
+            : throw new MirrorException(
+                FindingClass.Log, $"the first {Size} hashes are not those of the checkpoint");
+    }
+
+    private static long ReadSize(MirrorFolder mirror, long whole) =>
+        MirrorFolder.TryRead(mirror.FileOf(MirrorFolder.WithheldName)) is not { } text ? whole
+        : long.TryParse(text, NumberStyles.AllowTrailingWhite, CultureInfo.InvariantCulture,
+            out long size) ? Math.Min(size, whole)
+        : throw new MirrorException(
+            FindingClass.Encoding, $"{MirrorFolder.WithheldName}: it is not a log index");
 }

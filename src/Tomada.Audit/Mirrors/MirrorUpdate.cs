@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using Tomada.Consensus;
 using Tomada.Ledger;
@@ -59,15 +60,20 @@ public sealed class MirrorUpdate(
                     FindingClass.Log, $"checkpoint: its origin {head.Origin} is not this network");
             }
 
-            Checkpoint? before = HeadBefore(genesis);
-            if (before is null || await FollowsAsync(before, head, note, stop))
+            MirrorHead? before = HeadBefore(genesis);
+            if (before is null || await FollowsAsync(before.Head, head, note, stop))
             {
-                await TakeAsync(before?.Size ?? 0, head, stop);
+                Reach old = new(before?.Size ?? 0, before?.Head.Size ?? 0);
+                Reach now = new(
+                    Math.Clamp(await ReadableAsync(stop), old.Entries, head.Size), head.Size);
+                await TakeAsync(old, now, head, stop);
                 await BesideAsync(stop);
-                MirrorFolder.Write(mirror.FileOf(MirrorFolder.CheckpointName), signed.Encode());
-                RemoveOutgrown(before?.Size ?? 0, head.Size);
-                _findings.Count("entries", head.Size, "entries");
-                _findings.Count("new", head.Size - (before?.Size ?? 0), "entries");
+                Save(signed, old, now);
+                RemoveOutgrown(old.Entries, now);
+                RemoveOutgrown(old.Hashes, now);
+                _findings.Count("entries", now.Entries, "entries");
+                _findings.Count("new", now.Entries - old.Entries, "entries");
+                _findings.NoteWithheld(now.Entries, now.Hashes - now.Entries);
             }
         }
         catch (MirrorException wrong)
@@ -94,9 +100,45 @@ public sealed class MirrorUpdate(
         return MirrorHead.ReadGenesis(mirror, network, verify);
     }
 
-    private Checkpoint? HeadBefore(Genesis genesis) =>
+    /// <summary>Asks how many entries this reader may download.</summary>
+    private async Task<long> ReadableAsync(CancellationToken stop)
+    {
+        const string Path = "v1/log/readable";
+        try
+        {
+            return await fetch(Path, stop) is { } json
+                ? JsonElement.Parse(json).GetProperty("treeSize").GetInt64()
+                : long.MaxValue;
+        }
+        catch (Exception wrong) when (wrong is JsonException or FormatException
+            or KeyNotFoundException or InvalidOperationException)
+        {
+            throw new MirrorException(FindingClass.Encoding, $"{Path}: {wrong.Message}");
+        }
+    }
+
+    /// <summary>Writes in an order that leaves a valid mirror after each step.</summary>
+    private void Save(SignedNote checkpoint, Reach before, Reach now)
+    {
+        string withheld = mirror.FileOf(MirrorFolder.WithheldName);
+        MirrorFolder.Write(withheld, Line(before.Entries));
+        MirrorFolder.Write(mirror.FileOf(MirrorFolder.CheckpointName), checkpoint.Encode());
+        if (now.Entries < now.Hashes)
+        {
+            MirrorFolder.Write(withheld, Line(now.Entries));
+        }
+        else
+        {
+            File.Delete(withheld);
+        }
+
+        static byte[] Line(long index) =>
+            Encoding.ASCII.GetBytes(FormattableString.Invariant($"{index}\n"));
+    }
+
+    private MirrorHead? HeadBefore(Genesis genesis) =>
         File.Exists(mirror.FileOf(MirrorFolder.CheckpointName))
-            ? MirrorHead.Read(mirror, genesis.NetworkId, verify).Head
+            ? MirrorHead.Read(mirror, genesis.NetworkId, verify)
             : null;
 
     /// <summary>Whether the new head's log begins with the one that is here.</summary>
@@ -164,9 +206,11 @@ public sealed class MirrorUpdate(
         return tiles;
     }
 
-    private async Task TakeAsync(long before, Checkpoint head, CancellationToken stop)
+    private async Task TakeAsync(Reach before, Reach now, Checkpoint head, CancellationToken stop)
     {
-        TileId[] wanted = [.. TileId.Between(before, head.Size)
+        TileId[] wanted = [.. TileId.Between(before.Entries, now.Entries)
+            .Union(TileId.Between(before.Hashes, now.Hashes)
+                .Where(tile => tile.Level != TileId.Entries))
             .Where(tile => tile.Level == TileId.Entries || !IsHere(tile))];
         TileId[] hashes = [.. wanted.Where(each => each.Level != TileId.Entries)];
         TileId[] bundles = [.. wanted.Where(each => each.Level == TileId.Entries)];
@@ -194,7 +238,7 @@ public sealed class MirrorUpdate(
         await Parallel.ForEachAsync(bundles, options, Fetch);
         foreach (TileId bundle in bundles)
         {
-            await CertificatesAsync(bundle, before, head.Size, stop);
+            await CertificatesAsync(bundle, before.Entries, now.Entries, stop);
         }
     }
 
@@ -335,18 +379,21 @@ public sealed class MirrorUpdate(
     }
 
     /// <summary>A partial tile that a wider one stands for is needed no more.</summary>
-    private void RemoveOutgrown(long before, long size)
+    private void RemoveOutgrown(long before, Reach now)
     {
         for (int level = TileId.Entries; before > 0 && level <= TileId.LevelMax; level++)
         {
             long count = before >> (TileId.Height * Math.Max(level, 0));
             if (TileId.At(level, count / TileId.WidthMax, before) is { IsPartial: true } old
-                && !old.IsIn(size))
+                && !old.IsIn(now.Entries) && !old.IsIn(now.Hashes))
             {
                 File.Delete(mirror.FileOf(old));
             }
         }
     }
+
+    /// <summary>How many entries a mirror has, and of how many it has the hashes.</summary>
+    private readonly record struct Reach(long Entries, long Hashes);
 }
 
 /// <summary>A record as a node's API gives it: its bytes, or the JSON form.</summary>

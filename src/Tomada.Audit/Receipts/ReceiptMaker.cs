@@ -26,7 +26,7 @@ public sealed class ReceiptMaker
     public byte[] Entry(long index)
     {
         TileId bundle = TileId.At(
-            TileId.Entries, index / TileId.WidthMax, _head.Head.Size)!.Value;
+            TileId.Entries, index / TileId.WidthMax, _head.Size)!.Value;
         byte[] bytes = MirrorFolder.Read(_mirror.FileOf(bundle));
         return EntryBundle.TryParse(bundle, bytes, out var entries, out string? why)
             ? entries[(int)(index % TileId.WidthMax)].ToArray()

@@ -43,7 +43,8 @@ public static class StateCheck
         {
             findings.Add(
                 FindingClass.Missing,
-                "state: the response has no receipt; request it again with wait=5s");
+                "state: the response has no receipt; request it again with wait=5s, and with a "
+                    + "reader token if it has proofWithheld");
         }
         else if (!StateReceipt.Codec.TryDecode(bytes, out StateReceipt? receipt, out string? why))
         {

@@ -79,7 +79,7 @@ public static class LogReplay
         execution.Conclude();
         chain.Conclude();
         ChainFsck.CheckHead(chain, head, policy, verify, findings);
-        findings.Count("entries", head.Head.Size, "entries");
+        findings.Count("entries", head.Size, "entries");
         findings.Count("blocks", blocks, "blocks");
         findings.Count("replayed", execution.State.Height, "blocks");
         findings.Count("transactions", checks.Transactions, "transactions");

@@ -147,6 +147,18 @@ internal sealed class Comparison(
         }
 
         long first = FirstDifference(one, other, common);
+        if (first >= Math.Min(one.Head.Size, other.Head.Size))
+        {
+            findings.Add(new Finding(
+                FindingClass.SplitView,
+                $"{one.Mirror.Path} and {other.Mirror.Path} differ in a withheld entry. To find "
+                    + "out who signed both, update them with --token-file within a day, and "
+                    + "compare again.",
+                "I14",
+                Index: first));
+            return;
+        }
+
         (long height, Digest digest) = SealFrom(one, first);
         (long otherHeight, Digest otherDigest) = SealFrom(other, first);
         if (height != otherHeight || digest == otherDigest)
@@ -178,7 +190,8 @@ internal sealed class Comparison(
     private static (long Height, Digest Digest) SealFrom(Side side, long index)
     {
         ReceiptMaker entries = new(side.Mirror, side.Head);
-        for (long at = index; at < side.Size && at <= index + LedgerLimits.BlockEntriesMax; at++)
+        long end = Math.Min(side.Head.Size, index + LedgerLimits.BlockEntriesMax + 1);
+        for (long at = index; at < end; at++)
         {
             byte[] bytes = entries.Entry(at);
             if (Entry.Codec.TryDecode(bytes, out Entry? entry, out _) && entry is Seal seal)

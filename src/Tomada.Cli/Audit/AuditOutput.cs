@@ -50,6 +50,11 @@ internal static class AuditOutput
                 CultureInfo.InvariantCulture, $"({report.Untold} more findings are not shown)"));
         }
 
+        foreach (string note in report.Notes)
+        {
+            TextLayout.WriteLine(note);
+        }
+
         string counts = string.Join(", ", report.Counts.Select(each =>
             string.Create(CultureInfo.InvariantCulture, $"{each.Id} {each.Measured}")));
         string verdict =

@@ -46,6 +46,8 @@ internal static class MirrorCommands
             You can interrupt the command, and the next run resumes. If the node's log conflicts
             with the copy, the command reports a finding and leaves the copied log unchanged.
 
+            Without a token, the entries end before the oldest trip that is still withheld.
+
             Example: tomada audit mirror http://127.0.0.1:8080 --out mirror
             """)
         {
@@ -140,7 +142,9 @@ internal static class MirrorCommands
                 new MirrorUpdate(
                     new MirrorFolder(to.FullName), log.FetchAsync, Ed25519.Verify, progress)
                     .RunAsync(network, stop, votes));
-            return AuditOutput.End("audit mirror", report, json, $"{to} is up to date");
+            return AuditOutput.End(
+                "audit mirror", report, json,
+                report.Notes.IsEmpty ? $"{to} is up to date" : $"{to} has all public entries");
         }
         catch (LogUnreachableException silent)
         {

@@ -11,7 +11,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Cli.Audit;
 
-/// <summary>The commands that create credentials for a network with a restricted audit.</summary>
+/// <summary>The commands that create credentials for reading the whole ledger.</summary>
 internal static class ReaderCommands
 {
     private const string KeyPrefix = "tomada-auditor-key-";
@@ -19,7 +19,7 @@ internal static class ReaderCommands
 
     private const string TokenHelp =
         """
-        Create a token that opens a restricted ledger.
+        Create a token that opens the whole ledger.
 
         A member passes --data, and its running node signs the token. An admitted auditor passes
         --key and --network. Every node and follower of the network accepts the token until it
@@ -33,7 +33,7 @@ internal static class ReaderCommands
     /// <summary>The option of every command that reads another node's public API.</summary>
     public static Option<FileInfo?> TokenFile() => new("--token-file")
     {
-        Description = "A file with a reader token, if the network restricts its audit.",
+        Description = "A file with a reader token, for recent trips or a restricted audit.",
     };
 
     public static Command CreateKey()
@@ -44,7 +44,7 @@ internal static class ReaderCommands
             Required = true,
         };
         Command command = new("create-key", """
-            Create an auditor's key for a restricted ledger.
+            Create an auditor's key for reading the whole ledger.
 
             The command prints the public key. Send it to the members, who admit you by vote.
 

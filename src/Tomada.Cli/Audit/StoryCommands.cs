@@ -55,7 +55,7 @@ internal static class StoryCommands
                 {
                     Console.Error.WriteLine(
                         $"tomada: {parsed.GetRequiredValue(id)} is not in this log. If it is "
-                            + "recent, update the mirror.");
+                            + "recent, update the mirror. Recent trips need --token-file.");
                     return (int)FindingClass.Missing;
                 }
 

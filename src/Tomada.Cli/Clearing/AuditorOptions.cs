@@ -18,7 +18,7 @@ internal static class AuditorOptions
     [
         new Option<string[]>(Add)
         {
-            Description = "Admit an auditor to a restricted ledger. You can repeat this option.",
+            Description = "Admit an auditor to the whole ledger. You can repeat this option.",
             HelpName = "name=key",
         },
         new Option<string[]>(Remove)

@@ -29,7 +29,7 @@ internal sealed class FollowOptions
     private readonly Option<FileInfo?> _tokenFile = new("--token-file")
     {
         HelpName = "file",
-        Description = "The follower's token for a network with restricted audit. You can replace "
+        Description = "A reader token, for recent trips or a restricted audit. You can replace "
             + "the file while the follower runs.",
     };
 

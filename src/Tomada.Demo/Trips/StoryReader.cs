@@ -105,6 +105,13 @@ public sealed class StoryReader(PublicClient node, Language language)
             return null;
         }
 
+        if (found is { Withheld: not null, Kind: nameof(ProposeTrip) })
+        {
+            throw UserException.Failed(
+                $"The stops of trip {id} are withheld until a day after it ends. Use --data, or "
+                + "pass the token of a member or an auditor with --token-file.");
+        }
+
         return found.Kind == nameof(ProposeTrip)
             ? Asked.Of(found)
             : throw UserException.Failed(

@@ -16,9 +16,11 @@ internal sealed class ChainReader(NodeStore store, PublicLog log)
         new(height => ReadKept(store, height), store.Chain.ReadGovernance);
 
     /// <summary>Responds to a request of a snapshot download; null for other messages.</summary>
-    public SyncMessage? Respond(SyncMessage? request) => request switch
+    /// <param name="request">The request.</param>
+    /// <param name="newest">The greatest height of a snapshot that may be offered.</param>
+    public SyncMessage? Respond(SyncMessage? request, long newest = long.MaxValue) => request switch
     {
-        SyncMessage.SnapshotAsked => Offer(),
+        SyncMessage.SnapshotAsked => Offer(newest),
         SyncMessage.SealsAsked asked => _seals.Read(asked),
         SyncMessage.PartAsked asked => new SyncMessage.Part(
             asked.Height, asked.Number, store.Snapshots.ReadPart(asked.Height, asked.Number) ?? []),
@@ -73,11 +75,11 @@ internal sealed class ChainReader(NodeStore store, PublicLog log)
         }
     }
 
-    private SyncMessage.SnapshotOffered Offer()
+    private SyncMessage.SnapshotOffered Offer(long newest)
     {
         foreach (SnapshotHead head in store.Snapshots.ReadHeads())
         {
-            if (ChainRows.Read(store, head.Height) is { } block)
+            if (head.Height <= newest && ChainRows.Read(store, head.Height) is { } block)
             {
                 return new SyncMessage.SnapshotOffered(head, block);
             }
@@ -87,13 +89,15 @@ internal sealed class ChainReader(NodeStore store, PublicLog log)
     }
 
     /// <summary>Reads the intact blocks from a height on, up to the first gap.</summary>
-    public ImmutableArray<ConsensusMessage.Decided> ReadBlocks(long fromHeight)
+    public ImmutableArray<ConsensusMessage.Decided> ReadBlocks(
+        long fromHeight, long toHeight = long.MaxValue)
     {
         ImmutableArray<ConsensusMessage.Decided>.Builder blocks =
             ImmutableArray.CreateBuilder<ConsensusMessage.Decided>();
         int bytes = 0;
         // Read one by one, because a full count of blocks could far exceed the size limit.
         while (blocks.Count < ReplicationLimits.BlocksPerAnswerMax
+            && fromHeight + blocks.Count <= toHeight
             && ReadKept(store, fromHeight + blocks.Count) is { } block)
         {
             bytes += block.Value.Length;

@@ -17,11 +17,16 @@ internal sealed partial class FollowLoop(
 {
     private const long Never = long.MinValue;
 
+    private const string WhyWithheld =
+        "Its source withholds later blocks until a day after their trips end, and it continues "
+        + "then. To follow without a delay, pass a valid token with --token-file.";
+
     private readonly LedgerClient _ledger = chain.Client;
     private readonly long _startedAtMs = wall.MonotonicMs();
     private readonly LoopWait _wait = new();
     private volatile FollowSource? _better;
     private FollowSource? _logged;
+    private bool _wasHeldBack;
     private CheckpointSignatures? _checkpoint;
     private CheckpointSignatures? _offered;
     private long _currentAtMs = Never;
@@ -65,6 +70,7 @@ internal sealed partial class FollowLoop(
                 + $"{_ledger.State.Height}, and its source last reported block {SourceHeight}. "
                 + (_ledger.IsLockedOut
                     ? "It serves its entries to nobody until --token-file holds a valid token."
+                    : sources.Current.Withholds ? WhyWithheld
                     : "Check the sources if it does not catch up."));
         }
 
@@ -205,6 +211,13 @@ internal sealed partial class FollowLoop(
             LogFollowing(logger, source.Name, height, sourceHeight);
         }
 
+        bool isHeldBack = source.Withholds && (_wasHeldBack || height >= sourceHeight);
+        if (isHeldBack && !_wasHeldBack)
+        {
+            LogHeldBack(logger, height);
+        }
+
+        _wasHeldBack = isHeldBack;
         long nowMs = wall.MonotonicMs();
         if (height >= sourceHeight)
         {
@@ -297,6 +310,9 @@ internal sealed partial class FollowLoop(
         LogLevel.Information, "Following {Source}, at block {Height} of {SourceHeight}.")]
     private static partial void LogFollowing(
         ILogger logger, string source, long height, long sourceHeight);
+
+    [LoggerMessage(LogLevel.Warning, "This follower is at block {Height}. " + WhyWithheld)]
+    private static partial void LogHeldBack(ILogger logger, long height);
 
     [LoggerMessage(LogLevel.Information, "Catching up: block {Height} of {SourceHeight}.")]
     private static partial void LogProgress(ILogger logger, long height, long sourceHeight);

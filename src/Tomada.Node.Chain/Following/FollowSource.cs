@@ -29,6 +29,9 @@ internal sealed class SourceException(string problem, bool isInvalid = false) : 
 /// </summary>
 internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisposable
 {
+    /// <summary>The number of later blocks that a source shows only with a token.</summary>
+    public const string WithheldHeader = "Tomada-Withheld-Blocks";
+
     private const int DetailLengthMax = 300;
 
     private readonly HttpClient _http = new(
@@ -40,6 +43,13 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
 
     /// <summary>The address, for messages.</summary>
     public string Name { get; } = address.AbsoluteUri.TrimEnd('/');
+
+    /// <summary>Whether the source withheld blocks in its last response with blocks.</summary>
+    public bool Withholds
+    {
+        get => Volatile.Read(ref field);
+        private set => Volatile.Write(ref field, value);
+    }
 
     public Task<Genesis> GenesisAsync(CancellationToken stop) =>
         GetAsync("genesis", Genesis.Codec, stop);
@@ -111,6 +121,11 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
                 {
                     IsDenied = response.StatusCode == HttpStatusCode.Unauthorized,
                 };
+            }
+
+            if (codec is Codec<BlockBatch>)
+            {
+                Withholds = response.Headers.Contains(WithheldHeader);
             }
 
             return codec.TryDecode(body, out T? message, out _)

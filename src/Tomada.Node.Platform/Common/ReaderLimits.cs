@@ -1,8 +1,14 @@
 namespace Tomada.Node.Common;
 
-/// <summary>Limits on reading a ledger that the members have restricted.</summary>
+/// <summary>Limits on who reads the ledger, and when.</summary>
 public static class ReaderLimits
 {
+    /// <summary>
+    /// How long after a trip's end its places and windows stay withheld from readers without a
+    /// token.
+    /// </summary>
+    public static readonly TimeSpan TripDelay = TimeSpan.FromDays(1);
+
     /// <summary>Shortest validity of a new reader token. A shorter one is not created.</summary>
     public static readonly TimeSpan ValidityMin = TimeSpan.FromMinutes(1);
 

@@ -17,13 +17,13 @@ internal sealed class ReaderTokenEndpoints(LedgerClient ledger, NodeKeys keys, S
     {
         routes.Post(
             new("/reader-tokens", "createReaderToken", StaffRole.Token,
-                "Create a token that opens a restricted ledger."),
+                "Create a token that opens the whole ledger."),
             (ReaderTokenRequest request, HttpContext _) => self().Create(request.ValidMs));
 
         // Other members' nodes do not learn of a revocation, so the token must expire soon.
         routes.Post(
             new("/reader-tokens/explorer", "createExplorerToken", StaffRole.Look,
-                "Create a token that opens a restricted ledger for one hour."),
+                "Create a token that opens the whole ledger for one hour."),
             (EmptyRequest _, HttpContext context) => self().CreateForExplorer(context));
     }
 

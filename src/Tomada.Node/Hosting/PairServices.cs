@@ -157,14 +157,10 @@ internal sealed class PairServices(
     {
         using HttpRequestMessage request = new(HttpMethod.Get, address);
         LedgerState state = ledger.State;
-        if (ledger.IsRestricted)
-        {
-            Timestamp expires = new(((ledger.WallNow().UnixMs / HourMs) + 2) * HourMs);
-            request.Headers.Authorization = new(
-                "Bearer",
-                new ReaderToken(state.Network, keys.IdentityKey, expires).Sign(keys.SignIdentity));
-        }
-
+        Timestamp expires = new(((ledger.WallNow().UnixMs / HourMs) + 2) * HourMs);
+        request.Headers.Authorization = new(
+            "Bearer",
+            new ReaderToken(state.Network, keys.IdentityKey, expires).Sign(keys.SignIdentity));
         return await _public.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
     }
 }

@@ -13,6 +13,7 @@ using Tomada.Node.PublicApi.Following;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.PublicApi.Map;
 using Tomada.Node.PublicApi.Network;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.PublicApi.Proofs;
 using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.Storage;
@@ -91,15 +92,16 @@ public sealed class PublicApiHost : IAsyncDisposable
         application.Use(new HealthProbes((follow ??= new()).ListNotActive, null).PassAsync);
         application.Use(ReaderPlace.TakeForVisitorAsync);
         RevokedTokens revoked = new(store.DataDirectory, logger);
-        application.Use(new ReaderGuard(desk, metrics, revoked, drivers).PassAsync);
+        PublicHistory chronicle = new(desk, store, wall);
+        LongReads reads = new();
+        AuditDelay delay = new(desk, chronicle, store.History, reads);
+        application.Use(new ReaderGuard(desk, delay, metrics, revoked, drivers).PassAsync);
         ConsensusPriority way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
         application.Use(way.PassAsync);
         UsePagePolicy(application, desk, () => drivers?.Map?.Invoke().TileOrigin());
         application.UsePages("/", "/drive");
         application.UseWhen(IsLongList, lists => lists.UseResponseCompression());
-        PublicHistory chronicle = new(desk, store, wall);
         CancellationToken stopping = application.Lifetime.ApplicationStopping;
-        LongReads reads = new();
         application.Lifetime.ApplicationStopped.Register(reads.Dispose);
         new PublicRoutes(
             desk,
@@ -110,7 +112,7 @@ public sealed class PublicApiHost : IAsyncDisposable
             reads,
             new StatisticsEndpoints(chronicle, reads, live?.Uptime ?? new(null, wall)),
             new StateEndpoints(desk, store, log),
-            new LogEndpoints(desk, log, store),
+            new LogEndpoints(desk, log, store, chronicle),
             new WitnessEndpoint(desk, log, metrics),
             new PlaceEndpoints(desk, drivers?.Roads),
             new ConsensusEndpoints(desk, log, heardOf),

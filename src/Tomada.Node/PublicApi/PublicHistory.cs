@@ -118,11 +118,12 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
     /// The block; null when the chain does not reach it. Refuses the request when it is missing
     /// here.
     /// </summary>
-    public BlockView? Block(long height) => store.Chain.ReadBlock(height) is { } stored
-        ? BlockView.Of(stored)
-        : height > desk.State.Height
-            ? null
-            : throw Missing(height);
+    public BlockView? Block(long height) =>
+        FindBlock(height) ?? (height > desk.State.Height ? null : throw Missing(height));
+
+    /// <summary>Returns a block, or null if this node does not have it.</summary>
+    public BlockView? FindBlock(long height) =>
+        store.Chain.ReadBlock(height) is { } stored ? BlockView.Of(stored) : null;
 
     /// <summary>The same, by an entry that it holds.</summary>
     public BlockView? BlockOfEntry(long index) =>

@@ -41,12 +41,15 @@ internal sealed class PublicRoutes(
     private static readonly Audience s_tripDriver =
         new() { LegOf = id => new LegId(new TripId(Digest.Parse(id)), 1) };
 
+    private static readonly Audience s_sessionDriver =
+        new() { LegOf = id => SessionId.Parse(id).Leg };
+
     /// <summary>Every route there is.</summary>
     public void Map(IEndpointRouteBuilder builder)
     {
         ApiRoutes routes = new(
             builder, metrics, new ResponseCache(() => desk.State.Height),
-            context => ReaderGuard.MayRead(context, desk));
+            context => ReaderGuard.ViewOf(context, desk));
         MapNetwork(routes);
         MapBlocks(routes);
         MapTrips(routes);
@@ -68,12 +71,12 @@ internal sealed class PublicRoutes(
             Default = PublicApiLimits.DaysDefault,
         };
         routes.Json(
-            new("/v1/statistics", "getStatistics",
+            Audit("/v1/statistics", "getStatistics",
                 "Get daily totals for energy, money, rejections and waiting, and a year's uptime.",
                 days),
             statistics.ReadAsync);
         routes.Text(
-            new("/v1/export/statistics.csv", "exportStatistics",
+            Audit("/v1/export/statistics.csv", "exportStatistics",
                 "Export the daily totals as CSV (RFC 4180).", days),
             "text/csv",
             statistics.CsvAsync);
@@ -86,7 +89,7 @@ internal sealed class PublicRoutes(
             Open("/v1/network", "getNetwork", "Get the network and its fault tolerance."),
             network.Network);
         routes.Json(
-            new("/v1/consensus", "getConsensus",
+            Audit("/v1/consensus", "getConsensus",
                 "Get each member's participation in consensus and the latency, as this node sees "
                     + "them."),
             consensus.Read);
@@ -126,11 +129,11 @@ internal sealed class PublicRoutes(
                 "The company id, such as br-abc.")),
             governance.CompanyAsync);
         routes.Json(
-            new("/v1/governance/proposals", "listProposals",
+            Audit("/v1/governance/proposals", "listProposals",
                 "List all pending membership changes, oldest first."),
             governance.Proposals);
         routes.Json(
-            new("/v1/governance/proposals/{id}", "getProposal", "Get a pending membership change.",
+            Audit("/v1/governance/proposals/{id}", "getProposal", "Get a pending membership change.",
                 DigestId),
             governance.Proposal);
     }
@@ -153,27 +156,27 @@ internal sealed class PublicRoutes(
     {
         BlockEndpoints blocks = new(desk, chronicle, reads);
         routes.JsonOfBlock(
-            new("/v1/blocks", "listBlocks", "List blocks, newest first.", Limit, Before),
+            Audit("/v1/blocks", "listBlocks", "List blocks, newest first.", Limit, Before),
             blocks.ListAsync);
         routes.JsonForEver(
-            new(
+            Audit(
                 "/v1/blocks/{height}", "getBlock",
                 "Get a block with its entries.", Number("height")),
             blocks.One);
         routes.Json(
-            new("/v1/blocks/{height}/certificate", "getCertificate",
+            Audit("/v1/blocks/{height}/certificate", "getCertificate",
                 "Get this node's certificate, which proves that the block was decided.",
                 Number("height")),
             blocks.Certificate);
         routes.Json(
-            new("/v1/blocks/{height}/votes", "getHeardVotes",
+            Audit("/v1/blocks/{height}/votes", "getHeardVotes",
                 "Get the unverified votes that this node received for a height. They are available "
                     + "from a few seconds after the block until a day later. After a fork, they "
                     + "can contain evidence that is in no certificate.",
                 Number("height")),
             blocks.Votes);
         routes.JsonOfBlock(
-            new("/v1/transactions", "listTransactions",
+            Audit("/v1/transactions", "listTransactions",
                 "List transactions, newest first. A transaction must match all given filters.",
                 Limit,
                 Before,
@@ -182,7 +185,8 @@ internal sealed class PublicRoutes(
                 new("company", typeof(string), "Filter by the company that signed.")),
             blocks.TransactionsAsync);
         routes.Json(
-            new("/v1/transactions/{id}", "getTransaction", "Get a transaction.", DigestId, Wait)
+            Audit("/v1/transactions/{id}", "getTransaction", "Get a transaction.",
+                DigestId, Wait) with
             {
                 MayBePending = true,
             },
@@ -193,17 +197,17 @@ internal sealed class PublicRoutes(
     {
         TripEndpoints trips = new(chronicle);
         routes.Json(
-            new(
+            Audit(
                 "/v1/trips", "listTrips",
                 "List trips, newest first.", Limit, Before), trips.ListAsync);
         routes.Json(
-            new("/v1/trips/{id}", "getTrip", "Get a trip with its legs.", DigestId)
+            Audit("/v1/trips/{id}", "getTrip", "Get a trip with its legs.", DigestId) with
             {
                 Audience = s_tripDriver,
             },
             trips.OneAsync);
         routes.Json(
-            new("/v1/waiting", "listWaiting",
+            Audit("/v1/waiting", "listWaiting",
                 "List waiting trips in the order in which they are served.",
                 Limit,
                 Before,
@@ -211,10 +215,14 @@ internal sealed class PublicRoutes(
                     "Return only trips that have this EVSE in one of their choices.")),
             new WaitingEndpoints(desk).List);
         routes.Json(
-            new("/v1/sessions/{**id}", "getSession", "Get a charging session.", Id(SessionName)),
+            Audit("/v1/sessions/{**id}", "getSession", "Get a charging session.",
+                Id(SessionName)) with
+            {
+                Audience = s_sessionDriver,
+            },
             trips.SessionAsync);
         routes.JsonOfBlock(
-            new("/v1/cdrs", "listCdrs",
+            Audit("/v1/cdrs", "listCdrs",
                 "List CDRs, those of the newest trip or ad hoc session first. The CDRs of a trip "
                     + "stay on one page, even if they exceed the limit.",
                 Limit,
@@ -226,22 +234,23 @@ internal sealed class PublicRoutes(
                 new("disputed", typeof(bool), "If true, return only CDRs that were disputed.")),
             new CdrEndpoints(chronicle, reads).ListAsync);
         routes.Json(
-            new("/v1/cdrs/{**id}", "getCdr", "Get a charge detail record (CDR).", Id(SessionName))
+            Audit("/v1/cdrs/{**id}", "getCdr", "Get a charge detail record (CDR).",
+                Id(SessionName)) with
             {
-                Audience = new() { LegOf = id => SessionId.Parse(id).Leg },
+                Audience = s_sessionDriver,
             },
             trips.CdrAsync);
         SettlementEndpoints settlements = new(chronicle, reads);
         routes.Json(
-            new("/v1/settlements", "listSettlements", "List settlement periods, newest first.",
+            Audit("/v1/settlements", "listSettlements", "List settlement periods, newest first.",
                 Limit, Before),
             settlements.ListAsync);
         routes.Json(
-            new("/v1/settlements/{period}", "getSettlement", "Get a settlement period.",
+            Audit("/v1/settlements/{period}", "getSettlement", "Get a settlement period.",
                 Number("period")),
             settlements.OneAsync);
         routes.Json(
-            new("/v1/settlements/{period}/items", "listSettlementItems",
+            Audit("/v1/settlements/{period}/items", "listSettlementItems",
                 "List the CDRs, fees, penalties and refunds that a period netted. The limit "
                     + "counts trips and ad hoc sessions, so a page can have more items or none.",
                 Number("period"), Limit, Before),
@@ -256,15 +265,20 @@ internal sealed class PublicRoutes(
             LogEndpoints.TextType,
             log.CheckpointAsync);
         routes.Text(
-            new("/tile/{**path}", "getTile",
+            Audit("/tile/{**path}", "getTile",
                 "Get a tile of hashes or a bundle of entries (C2SP tlog-tiles).",
                 InPath("path", typeof(string),
-                    "The tile's level and index, such as 0/x001/234 or entries/001.p/7."))
+                    "The tile's level and index, such as 0/x001/234 or entries/001.p/7.")) with
             {
                 Audience = new() { IsOpen = LogEndpoints.IsHashTile },
             },
             LogEndpoints.BinaryType,
             log.TileAsync);
+        routes.Json(
+            Audit("/v1/log/readable", "getReadableLog",
+                "Get how much of the log you can download. Without a token, it ends before the "
+                    + "oldest withheld trip."),
+            log.ReadableAsync);
         routes.Json(
             Open("/v1/network/genesis", "getGenesis",
                 "Get the genesis, signed by all founders. The hash of its draft is the network "
@@ -294,16 +308,16 @@ internal sealed class PublicRoutes(
     {
         ReceiptEndpoints receipts = new(chronicle, log);
         routes.Text(
-            new("/v1/transactions/{id}/receipt", "getTransactionReceipt",
-                "Get a receipt for a transaction (c2sp.org/tlog-proof@v1).", DigestId, Wait)
+            Audit("/v1/transactions/{id}/receipt", "getTransactionReceipt",
+                "Get a receipt for a transaction (c2sp.org/tlog-proof@v1).", DigestId, Wait) with
             {
                 MayBePending = true,
             },
             LogEndpoints.TextType,
             receipts.TransactionAsync);
         routes.Text(
-            new("/v1/trips/{id}/receipt", "getTripReceipt",
-                "Get a receipt for the entry that confirmed a trip.", DigestId, Wait)
+            Audit("/v1/trips/{id}/receipt", "getTripReceipt",
+                "Get a receipt for the entry that confirmed a trip.", DigestId, Wait) with
             {
                 Audience = s_tripDriver,
                 MayBePending = true,
@@ -311,15 +325,15 @@ internal sealed class PublicRoutes(
             LogEndpoints.TextType,
             receipts.TripAsync);
         routes.Text(
-            new("/v1/log/{index}/receipt", "getEntryReceipt", "Get a receipt for a log entry.",
-                InPath("index", typeof(long), "Log index.") with { Min = 0 }, Wait)
+            Audit("/v1/log/{index}/receipt", "getEntryReceipt", "Get a receipt for a log entry.",
+                InPath("index", typeof(long), "Log index.") with { Min = 0 }, Wait) with
             {
                 MayBePending = true,
             },
             LogEndpoints.TextType,
             log.EntryAsync);
         routes.Json(
-            new("/v1/state", "getStateRow",
+            Audit("/v1/state", "getStateRow",
                 "Get a state record after a block, or its absence, with a proof.",
                 new("table", typeof(string), "A table name (spec/encoding.md, State tree).")
                 {
@@ -334,7 +348,7 @@ internal sealed class PublicRoutes(
                 Wait),
             states.RowAsync);
         routes.Json(
-            new("/v1/state/{path}", "getState",
+            Audit("/v1/state/{path}", "getState",
                 "Get the state record at a path after a block, or its absence, with a proof.",
                 InPath("path", typeof(Digest), "SHA-256(table, 00, key), spec/encoding.md."),
                 AtHeight,
@@ -343,7 +357,7 @@ internal sealed class PublicRoutes(
     }
 
     private void MapArchive(ApiRoutes routes) => routes.Json(
-        new("/v1/archive/{**id}", "getArchivedRecord",
+        Audit("/v1/archive/{**id}", "getArchivedRecord",
             "Get an archived trip or ad hoc session after a block, with a proof.",
             Id("A trip, leg or session id. The slashes need no encoding."),
             AtHeight,
@@ -354,11 +368,11 @@ internal sealed class PublicRoutes(
     {
         EvidenceEndpoints evidence = new(chronicle);
         routes.Json(
-            new("/v1/evidence", "listEvidence",
+            Audit("/v1/evidence", "listEvidence",
                 "List all evidence of equivocation, ordered by id."),
             evidence.List);
         routes.Json(
-            new("/v1/evidence/{id}", "getEvidence",
+            Audit("/v1/evidence/{id}", "getEvidence",
                 "Download evidence as a file that can be verified offline.",
                 Id("company.kind.height.ballot.")),
             evidence.One);
@@ -367,7 +381,7 @@ internal sealed class PublicRoutes(
     private void MapStreams(ApiRoutes routes)
     {
         routes.Stream(
-            new("/v1/events", "streamEvents", "Stream blocks as server-sent events.",
+            Audit("/v1/events", "streamEvents", "Stream blocks as server-sent events.",
                 new("from", typeof(long), "Log index to start at.") { Min = 0 },
                 new("Last-Event-ID", typeof(long), "The last id received. Overrides from.")
                 {
@@ -377,28 +391,28 @@ internal sealed class PublicRoutes(
             "text/event-stream",
             events.ServeAsync);
         routes.Text(
-            new(
+            Audit(
                 "/v1/export/transactions.csv", "exportCsv",
                 "Export transactions as CSV (RFC 4180).",
                 ApiParameter.Range),
             "text/csv",
             exports.CsvAsync);
         routes.Text(
-            new(
+            Audit(
                 "/v1/export/transactions.jsonl", "exportJsonLines",
                 "Export transactions as JSON Lines.",
                 ApiParameter.Range),
             "application/jsonl",
             exports.JsonLinesAsync);
         routes.Text(
-            new(
+            Audit(
                 "/v1/export/transactions.parquet", "exportParquet",
                 "Export transactions as Parquet.",
                 ApiParameter.Range),
             Exports.ParquetType,
             exports.ParquetAsync);
         routes.Json(
-            new("/v1/export/transactions/manifest", "exportManifest",
+            Audit("/v1/export/transactions/manifest", "exportManifest",
                 "Get the totals that an export of the same range must match.", ApiParameter.Range),
             exports.ManifestAsync);
     }

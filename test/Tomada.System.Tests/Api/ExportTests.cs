@@ -1,5 +1,6 @@
 using System.IO.Pipelines;
 using System.Text.Json;
+using Tomada.Node.PublicApi.Blocks;
 using Tomada.Node.PublicApi.Export;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Storage.History;
@@ -112,7 +113,7 @@ public sealed class ExportTests(OneCompany company)
             BlockView block = BlockView.Of(company.Store.Chain.ReadBlock(height)!);
             foreach (EntryView entry in block.Entries.Where(each => each.Transaction is not null))
             {
-                export.Add(block, entry);
+                export.Add(BlockAnswers.Transaction(block, entry, null, isExport: true));
                 Assert.True(export.IsFull);
                 Task sending = export.SendAsync(reader.Writer, Stop).AsTask();
                 Assert.True(reading is not null || !sending.IsCompleted);

@@ -7,7 +7,10 @@ using Tomada.Replication;
 
 namespace Tomada.Node.Peers.Authentication;
 
-/// <summary>Decides what a peer may receive when the network restricts its audit.</summary>
+/// <summary>
+/// Decides what a peer may receive. Blocks and pending transactions have the stops of open trips,
+/// so knowing the network code is enough only in a simulated network with a public audit.
+/// </summary>
 internal sealed class PeerReaders(TimeProvider wall)
 {
     /// <summary>When each former member was last seen to have open business.</summary>
@@ -19,7 +22,8 @@ internal sealed class PeerReaders(TimeProvider wall)
     /// </summary>
     public byte[][] Filter(Joined? joined, MemberRecord peer, byte[][] frames) =>
         joined?.State() is { } state
-        && (state.Rules.RestrictedAudit == true || state.Height < joined.RestrictedAt)
+        && (!state.Simulated || state.Rules.RestrictedAudit == true
+            || state.Height < joined.RestrictedAt)
         && !MayRead(state, peer)
             ? [.. frames.Where(HasNoEntries)]
             : frames;

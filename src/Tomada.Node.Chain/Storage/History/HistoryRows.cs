@@ -143,10 +143,18 @@ internal static class HistoryRows
             SELECT log_index, id, sha256 FROM trips WHERE log_index < ?1
             ORDER BY log_index DESC LIMIT ?2
             """,
-            row => new TripPlace(row.GetInt64(0), new TripId(new Digest(
-                RowHash.Check(Trips, Text(row.GetInt64(0)), row.Blob(1), row.Blob(2))))),
+            ReadTrip,
             below,
             max);
+
+    /// <summary>Lists the trips in a range of log indexes, oldest first.</summary>
+    public static List<TripPlace> ReadTripsFrom(
+        SqliteConnection connection, long from, long below, int max) => connection.Select(
+        """
+        SELECT log_index, id, sha256 FROM trips WHERE log_index >= ?1 AND log_index < ?2
+        ORDER BY log_index LIMIT ?3
+        """,
+        ReadTrip, from, below, max);
 
     /// <summary>Returns the log index of a trip's ProposeTrip, or null.</summary>
     public static long? FindTrip(SqliteConnection connection, TripId id) =>
@@ -238,6 +246,11 @@ internal static class HistoryRows
                 close.Period, id, RowHash.Of(Closings, Text(close.Period), id));
         }
     }
+
+    private static TripPlace ReadTrip(SqliteDataReader row) => new(
+        row.GetInt64(0),
+        new TripId(new Digest(
+            RowHash.Check(Trips, Text(row.GetInt64(0)), row.Blob(1), row.Blob(2)))));
 
     private static AnswerCounts? AnswersOf(EntryView entry, Body body) => body switch
     {

@@ -1,5 +1,6 @@
 using Tomada.Api.Public;
 using Tomada.Ledger;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Storage.History;
 using Tomada.Replication;
 
@@ -27,25 +28,28 @@ internal static class BlockAnswers
             proof.Certificate.Recovery);
     }
 
-    public static BlockAnswer Whole(BlockView block, BlockProof proof)
+    public static BlockAnswer Whole(BlockView block, BlockProof proof, Visitor? visitor)
     {
         BlockSummaryAnswer summary = Summary(BlockCounts.Of(block), proof);
         return new(summary)
         {
             FirstIndex = block.Seal.FirstIndex,
-            Log = block.Entries.Select(each => Entry(block, each)),
+            Log = block.Entries.Select(each => Entry(block, each, visitor)),
             Seal = LedgerRecord.Of(Seal.Codec, block.Seal),
         };
     }
 
     /// <param name="block">Its block.</param>
     /// <param name="entry">Its entry.</param>
+    /// <param name="visitor">The reader, if it may not see everything.</param>
     /// <param name="isExport">Whether it is a row of an export: verifiers of every release compare
     /// those byte by byte, so nothing is ever added to them.</param>
     public static TransactionAnswer Transaction(
-        BlockView block, EntryView entry, bool isExport = false)
+        BlockView block, EntryView entry, Visitor? visitor, bool isExport = false)
     {
         Transaction content = entry.Transaction!.Content;
+        WithheldAnswer? withheld = visitor?.Withhold(block, entry);
+        OutcomeAnswer outcome = Outcome(entry.Outcome!, isExport);
         return new(
             entry.Transaction.Id,
             block.Seal.Height,
@@ -55,13 +59,14 @@ internal static class BlockAnswers
             content.Lane,
             content.Number,
             content.ValidUntil,
-            Outcome(entry.Outcome!, isExport),
+            withheld is null ? outcome : outcome with { Reason = null, Reasons = null },
             block.Seal.Time,
-            LedgerRecord.Of(content.Body),
-            Effects(((TransactionEntry)entry.Entry).Effects));
+            withheld is null ? LedgerRecord.Of(content.Body) : BodyRecord.Empty,
+            withheld is null ? Effects(((TransactionEntry)entry.Entry).Effects) : [],
+            withheld);
     }
 
-    public static IEnumerable<LedgerRecord<Effect>> Effects(IEnumerable<Effect> effects) =>
+    private static IEnumerable<LedgerRecord<Effect>> Effects(IEnumerable<Effect> effects) =>
         effects.Select(each => LedgerRecord.Of(Effect.Codec, each));
 
     /// <summary>
@@ -77,10 +82,13 @@ internal static class BlockAnswers
                 reason.Code,
                 new(ReasonSentences.English(reason), ReasonSentences.Portuguese(reason)));
 
-    private static EntryAnswer Entry(BlockView block, EntryView entry) => entry.Entry switch
+    private static EntryAnswer Entry(
+        BlockView block, EntryView entry, Visitor? visitor) => entry.Entry switch
     {
         TransactionEntry => new(
-            entry.Index, EntryType.Transaction, Transaction: Transaction(block, entry)),
+            entry.Index, EntryType.Transaction, Transaction: Transaction(block, entry, visitor)),
+        RuleEntry when visitor?.Withhold(block, entry) is { } withheld =>
+            new(entry.Index, EntryType.Rule, Effects: [], Withheld: withheld),
         RuleEntry rule => new(entry.Index, EntryType.Rule, Effects: Effects(rule.Effects)),
         Seal => new(entry.Index, EntryType.Seal),
         _ => throw new System.Diagnostics.UnreachableException(

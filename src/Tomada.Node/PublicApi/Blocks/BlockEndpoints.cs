@@ -3,6 +3,7 @@ using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -46,7 +47,7 @@ internal sealed class BlockEndpoints(LedgerClient desk, PublicHistory chronicle,
         _ = new ApiQuery(context);
         BlockView block = Find(context);
         return Answer<BlockAnswer>.Immutable(
-            BlockAnswers.Whole(block, chronicle.Proof(block.Seal.Height)));
+            BlockAnswers.Whole(block, chronicle.Proof(block.Seal.Height), Visitor.Of(context)));
     }
 
     /// <summary>What proves that it was decided.</summary>
@@ -95,7 +96,8 @@ internal sealed class BlockEndpoints(LedgerClient desk, PublicHistory chronicle,
             new EntryFilter(kind, outcome is null ? null : outcome == "APPLIED", company),
             context.RequestAborted);
         return new PageAnswer<TransactionAnswer>(
-            page.Items.Select(each => BlockAnswers.Transaction(each.Block, each.Entry)),
+            page.Items.Select(
+                each => BlockAnswers.Transaction(each.Block, each.Entry, Visitor.Of(context))),
             page.Next is { } at ? ApiQuery.Cursor(CursorKind.Transactions, at) : null,
             state.Size);
     }
@@ -107,8 +109,9 @@ internal sealed class BlockEndpoints(LedgerClient desk, PublicHistory chronicle,
         TransactionId id = new(ApiQuery.PathId(context, "id", Digest.Codec.Allowed, Digest.Parse));
         if (await chronicle.FindAsync(id, wait, context.RequestAborted) is { } found)
         {
-            return Answer<TransactionAnswer>.Immutable(
-                BlockAnswers.Transaction(found.Block, found.Entry));
+            TransactionAnswer answer =
+                BlockAnswers.Transaction(found.Block, found.Entry, Visitor.Of(context));
+            return answer.Withheld is null ? Answer<TransactionAnswer>.Immutable(answer) : answer;
         }
 
         return chronicle.IsPending(id)

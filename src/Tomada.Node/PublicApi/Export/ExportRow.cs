@@ -1,9 +1,6 @@
 using System.Text;
 using Tomada.Api.Public;
-using Tomada.Ledger;
-using Tomada.Node.PublicApi.Blocks;
 using Tomada.Node.PublicApi.Http;
-using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -38,24 +35,22 @@ internal sealed record ExportRow(
     string Body,
     string Effects)
 {
-    public static ExportRow Of(BlockView block, EntryView entry)
-    {
-        Transaction content = entry.Transaction!.Content;
-        return new ExportRow(
-            entry.Index,
-            block.Seal.Height,
-            block.Seal.Time,
-            entry.Transaction.Id.ToString(),
-            content.Company.Value,
-            content.Body.Kind,
-            content.Lane,
-            content.Number,
-            content.ValidUntil,
-            EnumNames.UpperSnake(entry.Outcome!.Code.ToString()),
-            entry.Outcome.Detail,
-            JsonOf(LedgerRecord.Of(content.Body)),
-            JsonOf(BlockAnswers.Effects(((TransactionEntry)entry.Entry).Effects)));
-    }
+    public static ExportRow Of(TransactionAnswer transaction) => new(
+        transaction.Index,
+        transaction.Height,
+        transaction.Time,
+        transaction.Id.ToString(),
+        transaction.Company.Value,
+        transaction.Kind,
+        transaction.Lane,
+        transaction.Number,
+        transaction.ValidUntil,
+        EnumNames.UpperSnake(transaction.Outcome.Code.ToString()),
+        transaction.Outcome.Reason,
+        transaction.Withheld is { } withheld
+            ? $$"""{"withheld":{{JsonOf(withheld)}}}"""
+            : JsonOf(transaction.Body),
+        JsonOf(transaction.Effects));
 
     private static string JsonOf<T>(T value) => Encoding.UTF8.GetString(ApiJson.Bytes(value));
 }

@@ -2,7 +2,9 @@ using System.IO.Pipelines;
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
+using Tomada.Node.PublicApi.Blocks;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Storage.History;
 
 namespace Tomada.Node.PublicApi.Export;
@@ -99,7 +101,7 @@ internal sealed class Exports(
                 using CancellationTokenSource stop =
                     CancellationTokenSource.CreateLinkedTokenSource(
                     context.RequestAborted, stopping);
-                await StreamAsync(create(), context.Response.BodyWriter, from, to, stop.Token);
+                await StreamAsync(create(), context, from, to, stop.Token);
             }
         }
         catch (OperationCanceledException)
@@ -110,8 +112,10 @@ internal sealed class Exports(
     }
 
     private async Task StreamAsync(
-        IExportFile file, PipeWriter reader, long from, long to, CancellationToken stop)
+        IExportFile file, HttpContext context, long from, long to, CancellationToken stop)
     {
+        PipeWriter reader = context.Response.BodyWriter;
+        Visitor? visitor = Visitor.Of(context);
         for (long next = from; next < to;)
         {
             next = await ReadAsync(next, Gather, stop);
@@ -129,7 +133,7 @@ internal sealed class Exports(
             {
                 if (entry.Index >= from && entry.Index < to && entry.Transaction is not null)
                 {
-                    file.Add(block, entry);
+                    file.Add(BlockAnswers.Transaction(block, entry, visitor, isExport: true));
                 }
             }
         }

@@ -1,5 +1,5 @@
 using System.IO.Pipelines;
-using Tomada.Node.Storage.History;
+using Tomada.Api.Public;
 
 namespace Tomada.Node.PublicApi.Export;
 
@@ -10,7 +10,7 @@ internal interface IExportFile
     bool IsFull { get; }
 
     /// <summary>Takes the next transaction.</summary>
-    void Add(BlockView block, EntryView entry);
+    void Add(TransactionAnswer transaction);
 
     /// <summary>Sends what was gathered.</summary>
     ValueTask SendAsync(PipeWriter reader, CancellationToken stop);

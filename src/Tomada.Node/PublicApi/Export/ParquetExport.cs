@@ -2,8 +2,8 @@ using System.Buffers;
 using System.IO.Pipelines;
 using Parquet;
 using Parquet.Schema;
+using Tomada.Api.Public;
 using Tomada.Node.PublicApi.Http;
-using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.PublicApi.Export;
@@ -43,9 +43,9 @@ internal sealed class ParquetExport(
 
     public bool IsFull => _textLength >= groupChars;
 
-    public void Add(BlockView block, EntryView entry)
+    public void Add(TransactionAnswer transaction)
     {
-        ExportRow row = ExportRow.Of(block, entry);
+        ExportRow row = ExportRow.Of(transaction);
         _rows.Add(row);
         _textLength += row.Id.Length + row.Body.Length + row.Effects.Length;
     }

@@ -1,9 +1,8 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Text;
-using Tomada.Node.PublicApi.Blocks;
+using Tomada.Api.Public;
 using Tomada.Node.PublicApi.Http;
-using Tomada.Node.Storage.History;
 
 namespace Tomada.Node.PublicApi.Export;
 
@@ -14,9 +13,9 @@ internal sealed class TextExport : IExportFile
         "index,height,time,id,company,kind,lane,number,validUntil,outcome,reason,body,effects\r\n";
 
     private readonly ArrayBufferWriter<byte> _gathered = new();
-    private readonly Action<IBufferWriter<byte>, BlockView, EntryView> _write;
+    private readonly Action<IBufferWriter<byte>, TransactionAnswer> _write;
 
-    private TextExport(string header, Action<IBufferWriter<byte>, BlockView, EntryView> write)
+    private TextExport(string header, Action<IBufferWriter<byte>, TransactionAnswer> write)
     {
         _write = write;
         _gathered.Write(Encoding.UTF8.GetBytes(header));
@@ -28,7 +27,7 @@ internal sealed class TextExport : IExportFile
 
     public static TextExport JsonLines() => new(string.Empty, WriteJsonLine);
 
-    public void Add(BlockView block, EntryView entry) => _write(_gathered, block, entry);
+    public void Add(TransactionAnswer transaction) => _write(_gathered, transaction);
 
     public async ValueTask SendAsync(PipeWriter reader, CancellationToken stop)
     {
@@ -39,15 +38,15 @@ internal sealed class TextExport : IExportFile
     public ValueTask EndAsync(PipeWriter reader, CancellationToken stop) =>
         SendAsync(reader, stop);
 
-    private static void WriteJsonLine(IBufferWriter<byte> to, BlockView block, EntryView entry)
+    private static void WriteJsonLine(IBufferWriter<byte> to, TransactionAnswer transaction)
     {
-        ApiJson.Write(to, BlockAnswers.Transaction(block, entry, isExport: true));
+        ApiJson.Write(to, transaction);
         to.Write("\n"u8);
     }
 
-    private static void WriteCsv(IBufferWriter<byte> to, BlockView block, EntryView entry)
+    private static void WriteCsv(IBufferWriter<byte> to, TransactionAnswer transaction)
     {
-        ExportRow row = ExportRow.Of(block, entry);
+        ExportRow row = ExportRow.Of(transaction);
         string line = Tomada.Common.Csv.Row(
             row.Index, row.Height, row.Time, row.Id, row.Company, row.Kind, row.Lane, row.Number,
             row.ValidUntil, row.Outcome, row.Reason, row.Body, row.Effects);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Tomada.Api.Public;
 using Tomada.Consensus;
 using Tomada.DeviceApi;
@@ -8,6 +9,7 @@ using Tomada.Node.Chain.Log;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Following;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.PublicApi.Proofs;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -68,7 +70,7 @@ internal sealed class FollowEndpoints(
         };
         Add(ApiRoute.Open("/v1/follow/genesis", "followGenesis", "Get the genesis in binary."),
             GenesisAsync);
-        Add(new("/v1/follow/blocks", "followBlocks",
+        Add(ApiRoute.Audit("/v1/follow/blocks", "followBlocks",
                 "Get certified blocks and the latest checkpoint in binary.",
                 first,
                 new("checkpoint", typeof(long), "The height of the checkpoint that you have."),
@@ -79,14 +81,14 @@ internal sealed class FollowEndpoints(
                 "Get the CPOs' signed availability forecasts in binary.",
                 new ApiParameter("after", typeof(long), "The cursor of the previous response.")),
             ForecastsAsync);
-        Add(new("/v1/follow/headers", "followHeaders",
+        Add(ApiRoute.Audit("/v1/follow/headers", "followHeaders",
                 "Get the block headers that prove a snapshot, in binary.",
                 first, first with { Name = "to", Description = "The last block height." }),
             HeadersAsync);
-        Add(new("/v1/follow/snapshot", "followSnapshot",
+        Add(ApiRoute.Audit("/v1/follow/snapshot", "followSnapshot",
                 "Get the description of the latest snapshot in binary."),
             context => SyncAsync(context, new SyncMessage.SnapshotAsked()));
-        Add(new("/v1/follow/snapshot/{height}/{part}", "followSnapshotPart",
+        Add(ApiRoute.Audit("/v1/follow/snapshot/{height}/{part}", "followSnapshotPart",
                 "Get a part of a snapshot in binary.",
                 ApiParameter.Number("height"),
                 ApiParameter.InPath("part", typeof(int), "The part's number, starting at 0.")),
@@ -94,12 +96,12 @@ internal sealed class FollowEndpoints(
                 ApiQuery.PathNumber(context, "height", HeightMax),
                 (int)ApiQuery.PathNumber(
                     context, "part", ReplicationLimits.SnapshotPartsMax - 1, min: 0))));
-        Add(new("/v1/follow/pruned/{height}", "followPruned",
+        Add(ApiRoute.Audit("/v1/follow/pruned/{height}", "followPruned",
             "Get the proof that links a pruned node's snapshot to the genesis, in binary.",
             ApiParameter.Number("height")),
             context => SyncAsync(context, new SyncMessage.PrunedChainAsked(
                 ApiQuery.PathNumber(context, "height", HeightMax))));
-        Add(new("/v1/follow/archive/{batch}/{from}", "followArchive",
+        Add(ApiRoute.Audit("/v1/follow/archive/{batch}/{from}", "followArchive",
                 "Get records of an archive batch in binary.",
                 ApiParameter.InPath("batch", typeof(int), "The batch's number."),
                 ApiParameter.InPath("from", typeof(int), "The first position, starting at 0.")),
@@ -125,8 +127,13 @@ internal sealed class FollowEndpoints(
         (long, long) known = (
             query.Number("checkpoint", 0, HeightMax) ?? 0,
             query.Number("signatures", 0, LedgerLimits.MembersMax) ?? 0);
+        long before = ledger.State.Height;
+        long readable = (await Visitor.ReadableAsync(context, ledger.State)).Height;
+        // New blocks and checkpoints are of no use to a visitor that waits at a withheld block.
+        bool isHeldBack = readable < Math.Min(from, before);
         await WaitAsync(
-            () => ledger.State.Height >= from || CheckpointAfter(known) is not null,
+            () => !isHeldBack
+                && (ledger.State.Height >= from || CheckpointAfter(known) is not null),
             query.Wait(),
             context.RequestAborted);
         using IDisposable share = _blocks.Take(context, "block downloads");
@@ -138,13 +145,22 @@ internal sealed class FollowEndpoints(
                 : 0;
         CheckpointSignatures? checkpoint = CheckpointAfter(known);
         LedgerState state = ledger.State;
+        LogPrefix end = await Visitor.ReadableAsync(context, state);
+        if (end.Height < state.Height)
+        {
+            context.Response.Headers[FollowSource.WithheldHeader] =
+                (state.Height - end.Height).ToString(CultureInfo.InvariantCulture);
+            lagMs = null;
+        }
+
         ImmutableArray<ConsensusMessage.Decided> blocks =
-            from > state.Height
+            from > end.Height
                 ? []
-                : await reads.RunAsync(() => _chain.ReadBlocks(from), context.RequestAborted);
+                : await reads.RunAsync(
+                    () => _chain.ReadBlocks(from, end.Height), context.RequestAborted);
         await SendAsync(context, BlockBatch.Codec.Encode(new BlockBatch(
-            state.Network, state.Height, state.Tip, store.Chain.KeptHeight, lagMs, blocks,
-            checkpoint)));
+            state.Network, end.Height, end.Tip, store.Chain.KeptHeight, lagMs, blocks,
+            checkpoint?.Height <= end.Height ? checkpoint : null)));
     }
 
     private CheckpointSignatures? CheckpointAfter((long Height, long Signatures) known) =>
@@ -188,8 +204,17 @@ internal sealed class FollowEndpoints(
             (int)ApiQuery.PathNumber(context, "batch", int.MaxValue),
             (int)ApiQuery.PathNumber(context, "from", ArchiveLimits.BatchRecordsMax - 1, min: 0));
         using IDisposable share = _blocks.Take(context, "block downloads");
-        await SendAsync(context, BatchReply.Codec.Encode(await reads.RunAsync(
-            () => BatchReply.Read(ledger.Archive, ledger.State, request), context.RequestAborted)));
+        await SendAsync(
+            context, BatchReply.Codec.Encode(await reads.RunAsync(Read, context.RequestAborted)));
+
+        BatchReply Read()
+        {
+            BatchReply reply = BatchReply.Read(ledger.Archive, ledger.State, request);
+            return Visitor.Of(context) is { } visitor && reply.Records.Any(
+                each => visitor.Withholds(ArchivedRecord.Codec.Decode(each).Id))
+                ? throw visitor.Deny()
+                : reply;
+        }
     }
 
     private Task HeadersAsync(HttpContext context)
@@ -203,8 +228,17 @@ internal sealed class FollowEndpoints(
     {
         _ = new ApiQuery(context);
         using IDisposable share = _snapshots.Take(context, "snapshot downloads");
+        long newest = Visitor.Of(context) is null
+            ? long.MaxValue
+            : (await Visitor.ReadableAsync(context, ledger.State)).Height;
+        if (request is SyncMessage.PartAsked part && part.Height > newest)
+        {
+            throw Visitor.Of(context)!.Deny();
+        }
+
         await SendAsync(context, await reads.RunAsync(
-            () => SyncMessage.Codec.Encode(_chain.Respond(request)!), context.RequestAborted));
+            () => SyncMessage.Codec.Encode(_chain.Respond(request, newest)!),
+            context.RequestAborted));
     }
 
     private static long Height(ApiQuery query, string name) =>

@@ -1,5 +1,6 @@
 using Tomada.Api.Public;
 using Tomada.Node.Common;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
@@ -18,26 +19,29 @@ internal sealed record ApiRoute(
     /// </summary>
     public bool MayBePending { get; init; }
 
-    /// <summary>
-    /// Who may use it without a reader token when the audit is restricted. Default: nobody.
-    /// </summary>
+    /// <summary>Who may use it without a reader token. Default: nobody.</summary>
     public Audience? Audience { get; init; }
 
     /// <summary>Declares a route that stays public when the audit is restricted.</summary>
     public static ApiRoute Open(
         string path, string name, string summary, params ApiParameter[] parameters) =>
         new(path, name, summary, parameters) { Audience = Audience.Everyone };
+
+    /// <summary>Declares a route for <see cref="Audience.Visitors"/>.</summary>
+    public static ApiRoute Audit(
+        string path, string name, string summary, params ApiParameter[] parameters) =>
+        new(path, name, summary, parameters) { Audience = Audience.Visitors };
 }
 
 /// <summary>Maps routes, and answers their refusals.</summary>
 /// <param name="routes">The listener.</param>
 /// <param name="metrics">Counts rejections.</param>
 /// <param name="kept">The cache of responses.</param>
-/// <param name="mayRead">Returns whether a request may read entries. Requests that may not have
-/// their own cached responses.</param>
+/// <param name="viewOf">Names what a request may see. Each view has its own cached responses.
+/// </param>
 internal sealed class ApiRoutes(
     IEndpointRouteBuilder routes, NodeMetrics metrics, ResponseCache kept,
-    Func<HttpContext, bool>? mayRead = null)
+    Func<HttpContext, string>? viewOf = null)
 {
     private static readonly string[] s_read = [HttpMethods.Get, HttpMethods.Head];
     private static readonly string[] s_stream = [HttpMethods.Get];
@@ -79,17 +83,15 @@ internal sealed class ApiRoutes(
     private void Kept<T>(ApiRoute route, string caching, Func<HttpContext, Task<Answer<T>>> answer)
         where T : class => Record<T>(route, async context =>
         {
-            string request = context.Request.Path.Add(context.Request.QueryString);
-            if (route.Audience is not null && mayRead?.Invoke(context) == false)
-            {
-                request = $"anonymous {request}";
-            }
-
+            string path = context.Request.Path.Add(context.Request.QueryString);
+            string request = $"{viewOf?.Invoke(context)} {path}";
             byte[] bytes = kept.Find(request) ?? await kept.GetAsync(
                 request,
                 async () => ApiJson.Bytes((await answer(context)).Body!),
                 context.RequestAborted);
-            context.Response.Headers.CacheControl = caching;
+            // What is withheld today appears later.
+            context.Response.Headers.CacheControl =
+                Visitor.Of(context) is null ? caching : ApiJson.NoCache;
             await ApiJson.SendAsync(context, ApiJson.ContentType, bytes);
         });
 

@@ -3,20 +3,24 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Primitives;
 
 namespace Tomada.Node.PublicApi.Http;
 
 /// <summary>
-/// Enforces the network rule restrictedAudit. It denies by default: a route is open only if it
-/// declares an <see cref="Audience"/>.
+/// Decides what a request may read. Without a credential, it is a <see cref="Visitor"/>, or is
+/// rejected under the network rule restrictedAudit. The guard denies by default: a route needs a
+/// token unless it declares an <see cref="Audience"/>.
 /// </summary>
 /// <param name="ledger">Has the rule, the members and the auditors.</param>
+/// <param name="delay">Knows which trips are withheld from visitors.</param>
 /// <param name="metrics">Counts rejections.</param>
 /// <param name="revoked">The tokens that this node rejects.</param>
 /// <param name="drivers">Checks drivers' credentials; null if none is accepted.</param>
 internal sealed class ReaderGuard(
-    LedgerClient ledger, NodeMetrics metrics, RevokedTokens revoked, DriverSide? drivers)
+    LedgerClient ledger, AuditDelay delay, NodeMetrics metrics, RevokedTokens revoked,
+    DriverSide? drivers)
 {
     /// <summary>Browsers cannot add a header to an event stream or a download.</summary>
     private const string Cookie = "tomada-reader";
@@ -26,6 +30,9 @@ internal sealed class ReaderGuard(
 
     private const string HowToSignIn =
         "Members and admitted auditors create a token with 'tomada audit token'.";
+
+    /// <summary>Only a simulated network has nothing to withhold.</summary>
+    private bool NeedsCredential => ledger.IsRestricted || !ledger.State.Simulated;
 
     /// <summary>Returns the member or auditor whose valid token a request has, or null.</summary>
     public static string? ReaderOf(HttpContext context, LedgerClient ledger) =>
@@ -39,6 +46,15 @@ internal sealed class ReaderGuard(
         !ledger.IsRestricted || ReaderOf(context, ledger) is not null;
 
     /// <summary>
+    /// Names what a request may see, for a cache. A visitor's view also changes without a block,
+    /// when the delay of a trip ends.
+    /// </summary>
+    public static string ViewOf(HttpContext context, LedgerClient ledger) =>
+        Visitor.Of(context) is not null ? $"visitor {ledger.Now().UnixMs / 60_000}"
+        : MayRead(context, ledger) ? "whole"
+        : "restricted";
+
+    /// <summary>
     /// Checks a request again once its response is ready. A request can wait for blocks, and they
     /// may have restricted the audit or removed its reader.
     /// </summary>
@@ -46,7 +62,7 @@ internal sealed class ReaderGuard(
     public static void Confirm(HttpContext context)
     {
         if (context.Response.StatusCode == StatusCodes.Status200OK
-            && context.Features.Get<ReaderGuard>()?.Admit(context) is { } problem)
+            && context.Features.Get<ReaderGuard>()?.Admit(context, isFirst: false) is { } problem)
         {
             throw new ApiProblemException(problem);
         }
@@ -56,7 +72,7 @@ internal sealed class ReaderGuard(
     {
         context.Features.Set(revoked);
         context.Features.Set(this);
-        return drivers?.AskActiveAsync is { } ask && ledger.IsRestricted
+        return drivers?.AskActiveAsync is { } ask && NeedsCredential
             && ClaimOf(context) is { } claim
                 ? AskThenPassAsync(
                     ask(claim.Credential, claim.Leg, context.RequestAborted), claim, context, next)
@@ -64,7 +80,9 @@ internal sealed class ReaderGuard(
     }
 
     private Task AdmitThenPassAsync(HttpContext context, RequestDelegate next) =>
-        Admit(context) is { } problem ? problem.WriteAsync(context, metrics) : next(context);
+        Admit(context, isFirst: true) is { } problem
+            ? problem.WriteAsync(context, metrics)
+            : next(context);
 
     private async Task AskThenPassAsync(
         Task<bool> isDriver, DriverClaim claim, HttpContext context, RequestDelegate next)
@@ -86,10 +104,10 @@ internal sealed class ReaderGuard(
         await AdmitThenPassAsync(context, next);
     }
 
-    private ApiProblem? Admit(HttpContext context)
+    private ApiProblem? Admit(HttpContext context, bool isFirst)
     {
         // Static files and the responses 404 and 405 have no route.
-        if (!ledger.IsRestricted || context.GetEndpoint() is not RouteEndpoint route)
+        if (!NeedsCredential || context.GetEndpoint() is not RouteEndpoint route)
         {
             return null;
         }
@@ -102,10 +120,23 @@ internal sealed class ReaderGuard(
 
         if (Check(context, ledger, out _) is { } problem && !IsDriver(context))
         {
+            // With status 200, the header means that a token can show more (RFC 9110, 11.6.1).
             context.Response.Headers.WWWAuthenticate = Scheme.Trim();
-            return ledger.IsLockedOut
+            ApiProblem denial = ledger.IsLockedOut
                 ? problem
                 : problem with { Detail = $"{problem.Detail} {HowToSignIn}" };
+            if (ledger.IsRestricted || audience is null)
+            {
+                return denial;
+            }
+
+            if (isFirst)
+            {
+                context.Features.Set(new Visitor(delay, denial));
+            }
+
+            // A response that was made for a reader must not go to a visitor.
+            return Visitor.Of(context) is null ? denial : null;
         }
 
         // A shared cache would serve the response to the next client without a token.
@@ -131,9 +162,14 @@ internal sealed class ReaderGuard(
 
         if ((BearerOf(context) ?? context.Request.Cookies[Cookie]) is not { Length: > 0 } text)
         {
-            return new(
-                Status, "restricted",
-                "This network shows its entries only to members and auditors.");
+            return ledger.IsRestricted
+                ? new(
+                    Status, "restricted",
+                    "This network shows its entries only to members and auditors.")
+                : new(
+                    Status, "withheld",
+                    "This could reveal where a driver stops next. Until a day after a trip ends, "
+                    + "only members, auditors and its driver see its places and windows.");
         }
 
         // A stream checks again for each write, but verifies the signature only once.

@@ -20,8 +20,6 @@ internal sealed class NetworkEndpoints(
         _ = new ApiQuery(context);
         LedgerState state = desk.State;
         int n = state.Members.Count;
-        bool isRestricted = desk.IsRestricted;
-        string? reader = isRestricted ? ReaderGuard.ReaderOf(context, desk) : null;
         return new NetworkAnswer(
             state.Network,
             state.Genesis.Draft.Name,
@@ -39,8 +37,8 @@ internal sealed class NetworkEndpoints(
             log.Newest is { } note ? Encoding.UTF8.GetString(note) : null,
             chronicle.KeptHeight,
             Recoveries(state) is [_, ..] recoveries ? recoveries : null,
-            isRestricted ? true : null,
-            reader,
+            desk.IsRestricted ? true : null,
+            ReaderGuard.ReaderOf(context, desk),
             follower?.Invoke());
     }
 

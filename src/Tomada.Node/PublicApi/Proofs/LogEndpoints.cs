@@ -4,6 +4,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Replication;
@@ -15,7 +16,8 @@ namespace Tomada.Node.PublicApi.Proofs;
 /// The public log as strangers' tools read it (C2SP tlog-checkpoint, tlog-tiles, tlog-policy), and
 /// what an offline verifier needs besides.
 /// </summary>
-internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore store)
+internal sealed class LogEndpoints(
+    LedgerClient desk, PublicLog log, NodeStore store, PublicHistory history)
 {
     public const string TextType = "text/plain";
     public const string BinaryType = "application/octet-stream";
@@ -63,11 +65,24 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
             throw new ApiProblemException(ApiProblem.NotFound($"Tile {tile}"));
         }
 
+        if (tile.Level == TileId.Entries && Visitor.Of(context) is { } visitor
+            && !await visitor.MayReadAsync(log => tile.IsWithin(log.Size), context.RequestAborted))
+        {
+            throw visitor.Deny();
+        }
+
         byte[] bytes = tile.Level == TileId.Entries
             ? EntryBundle.Encode(
                 log.Keeper.ReadEntries(tile.Start, tile.Width) ?? throw Missing(tile.Start))
             : view.Tile(tile.Level, tile.Index).ToBytes(tile.Width);
         await SendAsync(context, BinaryType, ApiJson.Immutable, bytes);
+    }
+
+    public async Task<Answer<ReadableLogAnswer>> ReadableAsync(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        LogPrefix readable = await Visitor.ReadableAsync(context, desk.State);
+        return new ReadableLogAnswer(readable.Height, readable.Size);
     }
 
     /// <summary>The network's beginning, signed by all founders.</summary>
@@ -129,6 +144,12 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
     /// </summary>
     public async Task ReceiptAsync(HttpContext context, long index, TimeSpan wait)
     {
+        if (Visitor.Of(context) is { } visitor && history.BlockOfEntry(index) is { } block
+            && visitor.Withhold(block, block.Entries[(int)(index - block.Seal.FirstIndex)]) is { })
+        {
+            throw visitor.Deny();
+        }
+
         if (await log.CosignedAsync(index, wait, context.RequestAborted) is not { } head)
         {
             await ApiJson.PendingAsync(context, new PendingAnswer());

@@ -1,5 +1,6 @@
 using Tomada.Api.Public;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -35,6 +36,7 @@ internal sealed class ReceiptEndpoints(PublicHistory chronicle, LogEndpoints log
     {
         TimeSpan wait = new ApiQuery(context).Wait();
         TripId id = new(ApiQuery.PathId(context, "id", Digest.Codec.Allowed, Digest.Parse));
+        Visitor.Of(context)?.Require(id);
         long at = await chronicle.ReadAsync(
             history => ConfirmedAt(history, id), context.RequestAborted);
         await log.ReceiptAsync(context, at, wait);

@@ -7,6 +7,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Common.Work;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
@@ -54,9 +55,15 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
         long? asked = query.Number("height", 1, long.MaxValue);
         TimeSpan wait = query.Wait();
         Header header = ReadHeader(await FindAsync(asked, context.RequestAborted));
+        Visitor.Of(context)?.Require(id);
         (RestoreRecord record, StateAnswer batch) = ProveArchived(header, id)
             ?? throw new ApiProblemException(ApiProblem.NotFound(
                 $"An archived record {id}", "If it is not archived, use /v1/state."));
+        if (await FindLimitedAsync(context, header) is not null)
+        {
+            return WithoutProof(Describe(header, record, batch, null));
+        }
+
         byte[]? receipt = await ReceiptAsync(batch, header.Seal, wait, context.RequestAborted);
         return new(Describe(header, record, batch, receipt), CachingOf(asked, receipt));
     }
@@ -68,8 +75,16 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
         TimeSpan wait = query.Wait();
         CancellationToken stop = context.RequestAborted;
         Header header = ReadHeader(await FindAsync(asked, stop));
+        Visitor? limited = await FindLimitedAsync(context, header);
+        if (limited is not null
+            && (table is null || !PublicTables.Shows(limited, table, Unquote(key!))))
+        {
+            throw limited.Deny();
+        }
+
         StateAnswer answer = Prove(header, path);
-        byte[]? receipt = await ReceiptAsync(answer, header.Seal, wait, stop);
+        byte[]? receipt =
+            limited is null ? await ReceiptAsync(answer, header.Seal, wait, stop) : null;
         ArchivedRecordAnswer? archived = null;
         if (answer.Value is null && table is not null && ArchivedRows.CanContain(table)
             && ProveArchived(header, ArchivedRows.ParseId(Unquote(key!))) is var (record, batch)
@@ -79,14 +94,37 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
             archived = Describe(header, record, batch, cosigned) with { Row = Row(table, value) };
         }
 
-        return new(
-            Describe(answer, header.Seal, table, receipt) with { Archived = archived },
-            CachingOf(asked, receipt));
+        StateRowAnswer row =
+            Describe(answer, header.Seal, table, receipt) with { Archived = archived };
+        return new(limited is null ? row : WithoutProof(row), CachingOf(asked, receipt));
     }
+
+    /// <summary>Returns the request's visitor if this state may have a withheld trip.</summary>
+    private static async Task<Visitor?> FindLimitedAsync(HttpContext context, Header header) =>
+        Visitor.Of(context) is { } visitor && !await visitor.MayReadAsync(
+            each => header.Seal.Height <= each.Height, context.RequestAborted)
+            ? visitor
+            : null;
+
+    /// <summary>
+    /// A proof has the hashes of other records. An EVSE's calendar has no random part, so its
+    /// trips and windows could be found by trying all values against such a hash.
+    /// </summary>
+    private static StateRowAnswer WithoutProof(StateRowAnswer row) => row with
+    {
+        Siblings = [],
+        End = null,
+        Bytes = "",
+        Archived = row.Archived is { } archived ? WithoutProof(archived) : null,
+        ProofWithheld = true,
+    };
+
+    private static ArchivedRecordAnswer WithoutProof(ArchivedRecordAnswer record) =>
+        record with { Proof = "", Receipt = null, ProofWithheld = true };
 
     /// <summary>A key can also be given as a JSON string.</summary>
     private static string Unquote(string key) =>
-        key.Contains('"', StringComparison.Ordinal) ? JsonElement.Parse(key).GetString()! : key;
+        key.TrimStart().StartsWith('"') ? JsonElement.Parse(key).GetString()! : key;
 
     /// <summary>A response without a receipt gets it later.</summary>
     private static string CachingOf(long? asked, byte[]? receipt) =>

@@ -1,6 +1,7 @@
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 
@@ -52,7 +53,8 @@ internal sealed class CdrEndpoints(PublicHistory chronicle, LongReads reads)
                 read += limit)
             {
                 (below, isFull) = await reads.RunAsync(
-                    () => Gather(history, period, onlyDisputed, start, limit, found),
+                    () => Gather(
+                        history, period, onlyDisputed, start, limit, found, Visitor.Of(context)),
                     context.RequestAborted);
             }
         }
@@ -81,13 +83,14 @@ internal sealed class CdrEndpoints(PublicHistory chronicle, LongReads reads)
     /// <summary>Adds the matching CDRs of the next trips and ad hoc sessions.</summary>
     private (long? Next, bool IsFull) Gather(
         HistoryView history, long? period, bool onlyDisputed, long below, int limit,
-        List<CdrAnswer> found)
+        List<CdrAnswer> found, Visitor? visitor)
     {
         TripAnswers answers = new(history, chronicle);
         ChargePage page = ChargePage.Read(
             history, below, limit,
             Listed(history, period, onlyDisputed, below, limit)?.ToHashSet());
-        foreach (ChargeSource source in page.Sources)
+        foreach (ChargeSource source in page.Sources.Where(
+            each => each.Trip is null || visitor?.Withholds(each.Trip.Trip.Id) != true))
         {
             Cdr[] cdrs = [.. source.Cdrs.Reverse().Where(each => Matches(source, each))];
             // The cursor cannot point into a trip, so its CDRs stay on one page.

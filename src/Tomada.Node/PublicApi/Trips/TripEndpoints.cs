@@ -1,6 +1,7 @@
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -16,7 +17,8 @@ internal sealed class TripEndpoints(PublicHistory chronicle)
         int limit = query.Limit();
         long? cursor = query.Before(CursorKind.Trips);
         return await chronicle.ReadAsync(
-            history => ReadPage(history, cursor ?? long.MaxValue, limit), context.RequestAborted);
+            history => ReadPage(history, cursor ?? long.MaxValue, limit, Visitor.Of(context)),
+            context.RequestAborted);
     }
 
     /// <summary>One trip.</summary>
@@ -24,9 +26,10 @@ internal sealed class TripEndpoints(PublicHistory chronicle)
     {
         _ = new ApiQuery(context);
         TripId id = new(ApiQuery.PathId(context, "id", Digest.Codec.Allowed, Digest.Parse));
-        return await chronicle.ReadAsync(
+        TripAnswer trip = await chronicle.ReadAsync(
             history => new TripAnswers(history, chronicle).Find(id), context.RequestAborted)
             ?? throw chronicle.Unknown($"Trip {id}");
+        return ShowTo(Visitor.Of(context), trip);
     }
 
     /// <summary>One session.</summary>
@@ -70,13 +73,25 @@ internal sealed class TripEndpoints(PublicHistory chronicle)
                     throw chronicle.Unknown($"{name} {id}");
                 }
 
+                Visitor.Of(context)?.Require(id.Leg.Trip);
                 T found = find(whole, id) ?? throw chronicle.Unknown($"{name} {id}");
                 return answer(new TripAnswers(history, chronicle), whole, found);
             },
             context.RequestAborted);
     }
 
-    private PageAnswer<TripAnswer> ReadPage(HistoryView history, long below, int limit)
+    private static TripAnswer ShowTo(Visitor? visitor, TripAnswer trip) =>
+        visitor?.Withholds(trip.Id) == true
+            ? trip with
+            {
+                Reason = null,
+                Legs = [],
+                Withheld = new([.. trip.Legs.Select(leg => AmountAnswer.OfCap(leg.PriceCap))]),
+            }
+            : trip;
+
+    private PageAnswer<TripAnswer> ReadPage(
+        HistoryView history, long below, int limit, Visitor? visitor)
     {
         (long from, long lowest) = Beginning(history);
         IReadOnlyList<TripPlace> found = history.Trips(below, limit + 1);
@@ -90,7 +105,10 @@ internal sealed class TripEndpoints(PublicHistory chronicle)
 
         TripAnswers trips = new(history, chronicle);
         return new(
-            [.. places.Select(each => trips.Find(each.Id)).OfType<TripAnswer>()],
+            [
+                .. places.Select(each => trips.Find(each.Id)).OfType<TripAnswer>()
+                    .Select(each => ShowTo(visitor, each)),
+            ],
             found.Count > places.Length || lowest > 0
                 ? ApiQuery.Cursor(CursorKind.Trips, places[^1].Index)
                 : null,

@@ -3,6 +3,7 @@ using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Primitives;
 
 namespace Tomada.Node.PublicApi.Trips;
@@ -22,13 +23,15 @@ internal sealed class WaitingEndpoints(LedgerClient desk)
         int limit = query.Limit();
         long after = query.Before(CursorKind.Waiting) ?? -1;
         LedgerState state = desk.State;
-        ImmutableArray<WaitPlace> places = query.Evse() is { } evse
-            ? state.Of(Tables.WaitingAt).GetValueOrDefault(evse, [])
-            : All(state);
+        Visitor? visitor = Visitor.Of(context);
+        ImmutableArray<WaitPlace> places = query.Evse() is not { } evse ? All(state)
+            : visitor is null ? state.Of(Tables.WaitingAt).GetValueOrDefault(evse, [])
+            : throw visitor.Deny();
         int first = places.TakeWhile(each => PositionOf(each) <= after).Count();
         int end = Math.Min(first + limit, places.Length);
         return new PageAnswer<WaitingAnswer>(
-            places[first..end].Select((each, i) => Describe(state, each, first + i + 1)),
+            places[first..end].Select(
+                (each, i) => Describe(state, each, first + i + 1, visitor is not null)),
             end < places.Length
                 ? ApiQuery.Cursor(CursorKind.Waiting, PositionOf(places[end - 1]))
                 : null,
@@ -40,7 +43,8 @@ internal sealed class WaitingEndpoints(LedgerClient desk)
         ((((long)place.Priority << TimeBits) + place.Since.UnixMs)
             * LedgerLimits.BlockTransactionsMax) + place.Number - 1;
 
-    private static WaitingAnswer Describe(LedgerState state, WaitPlace place, int number)
+    private static WaitingAnswer Describe(
+        LedgerState state, WaitPlace place, int number, bool isWithheld)
     {
         Trip trip = state.Trips[place.Trip];
         return new(
@@ -51,12 +55,15 @@ internal sealed class WaitingEndpoints(LedgerClient desk)
             place.Since,
             trip.DecideBy,
             trip.Waiting!.SnoozedUntil,
-            trip.Legs.Select(leg => leg.Request).Select(leg => new WantedLegAnswer(
+            isWithheld ? [] : trip.Legs.Select(leg => leg.Request).Select(leg => new WantedLegAnswer(
                 leg.Evse,
                 state.Evses.GetValueOrDefault(leg.Evse)?.Published.Location.ToString(),
                 leg.Window,
                 leg.EnergyWh)),
-            trip.Waiting.Others.Length);
+            trip.Waiting.Others.Length,
+            isWithheld
+                ? new(trip.Legs.Select(leg => AmountAnswer.OfCap(leg.Request.PriceCap)))
+                : null);
     }
 
     // Sorted once for each block, however many pages are read of it.

@@ -36,7 +36,9 @@ internal static class ApiDocument
         FinishOperation = (operation, metadata, _) => operation.Description =
             metadata.OfType<Audience>().SingleOrDefault() switch
             {
-                null => $"{IfRestricted} this route needs a reader token.",
+                null => "This route needs a reader token.",
+                var audience when ReferenceEquals(audience, Audience.Visitors) =>
+                    $"{IfRestricted} this route needs a reader token.",
                 { LegOf: not null } =>
                     $"{IfRestricted} this route needs a reader token or the driver's credential.",
                 var audience when audience == Audience.Everyone => null,

@@ -6,9 +6,11 @@ namespace Tomada.Node.Chain.Tests.Peers;
 public sealed class PeerReaderTests
 {
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task The_invitation_code_gets_no_entries_of_a_restricted_ledger(bool isRestricted)
+    [InlineData(true, false)]
+    [InlineData(true, true)]
+    [InlineData(false, false)]
+    public async Task The_invitation_code_gets_entries_only_of_a_public_simulation(
+        bool isSimulated, bool isRestricted)
     {
         using CancellationTokenSource watchdog = new(TimeSpan.FromSeconds(90));
         CancellationToken stop = watchdog.Token;
@@ -22,8 +24,8 @@ public sealed class PeerReaderTests
 
         // Without its quorum, a node broadcasts to every peer that has the code.
         Rules rules = genesis.Draft.Rules with { RestrictedAudit = isRestricted };
-        a.State =
-            LedgerState.FromGenesis(genesis with { Draft = genesis.Draft with { Rules = rules } });
+        a.State = LedgerState.FromGenesis(
+            genesis with { Draft = genesis.Draft with { Rules = rules, Simulated = isSimulated } });
         await using TestPeer stranger = await TestPeer.StartAsync(room, "br-ccc", stop);
         stranger.Network.EnterNetwork(genesis.NetworkId, () => a.State);
         while (!a.Network.Reachable.Contains(stranger.Company))
@@ -38,7 +40,7 @@ public sealed class PeerReaderTests
         a.Network.Send(null, request);
 
         Assert.Equal(
-            isRestricted ? request : entries,
+            isSimulated && !isRestricted ? entries : request,
             (await stranger.NextArrivedAsync(stop)).Bytes.ToArray());
     }
 }

@@ -73,6 +73,34 @@ public class RestrictedAuditTests
     }
 
     [Fact]
+    public async Task A_real_network_shows_an_open_trip_only_to_readers_and_its_driver()
+    {
+        await using RestrictedWorld world = new(await OcpiWorld.StartAsync(
+            configure: each => each with
+            {
+                PublicOcpiFeed = true,
+                Network = each.Network with { Simulated = false },
+            }));
+        await world.PlantAsync();
+        RouteWalk walk = new(world);
+        string member = (await world.Network.A.Control.CreateReaderTokenAsync(600_000, Stop)).Token;
+
+        // The reader goes first, and fills the caches.
+        Assert.Equal(walk.Secrets.Keys, await FindAsync(member));
+        Assert.Equal(["trip", "session", "energy"], await FindAsync(null));
+        Assert.Equal(["trip", "session", "energy"], await FindAsync(world.Drivers.Bia));
+        Assert.Contains("window", await FindAsync(world.Drivers.Ana));
+
+        // A command with --data gets its own token, although no request is rejected.
+        using PublicClient own = PublicClient.Open(world.Network.B.DataDirectory);
+        Assert.Single((await own.TripAsync(world.Trip.Id, Stop)).Legs);
+
+        async Task<IEnumerable<string>> FindAsync(string? bearer) =>
+            walk.Leaks(await walk.WalkAsync(bearer, skips: "/drive/api/secret"))
+                .Select(each => each.Secret).Distinct();
+    }
+
+    [Fact]
     public async Task A_former_member_reads_only_its_own_node_and_gets_no_more_blocks()
     {
         await using OcpiWorld world = await OcpiWorld.StartAsync(3);

@@ -1,8 +1,11 @@
 using System.Globalization;
+using System.Text;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Replication;
+using Tomada.Simulation.Cluster;
+using Tomada.Transparency;
 
 namespace Tomada.Audit.Tests.Mirrors;
 
@@ -168,6 +171,77 @@ public sealed class MirrorUpdateTests : IDisposable
         Assert.Empty((await UpdateAsync(node)).Findings);
         Assert.Single(Directory.GetFiles(_copy.Folder.VotesFolder(height)));
         Assert.Single(Directory.GetDirectories(_copy.Folder.FileOf(MirrorFolder.VotesName)));
+    }
+
+    [Fact]
+    public async Task A_mirror_without_a_token_goes_as_far_as_it_may_and_continues_later()
+    {
+        long whole = MirrorHead.Read(_node.Folder, null, TestMirror.Verify).Size;
+        long had = 0;
+        // Another node may have released less, and the mirror keeps what it has.
+        foreach (int blocks in (int[])[0, 3, 9, 5, Chains.Trip.Blocks.Length])
+        {
+            long size = await UpdateUpToAsync(Chains.Trip, blocks);
+            had = Math.Max(had, size);
+            Assert.All([_copy.Fsck(), _copy.Replay()], report =>
+            {
+                Assert.Empty(report.Findings);
+                Assert.Equal(had, report.Counts.Single(each => each.Id == "entries").Measured);
+                Assert.Equal(
+                    whole - had, report.Counts.Where(x => x.Id == "withheld").Sum(x => x.Measured));
+                Assert.Equal(had < whole ? 1 : 0, report.Notes.Length);
+            });
+        }
+
+        Assert.Equal(whole, had);
+    }
+
+    [Fact]
+    public async Task A_checkpoint_of_unknown_members_after_a_withheld_entry_is_not_verified()
+    {
+        await UpdateUpToAsync(Chains.Trip, 3);
+        MirrorHead head = MirrorHead.Read(_copy.Folder, null, TestMirror.Verify);
+        SignedNote note = TestMirror.Cosigned([head.Genesis.Draft.Founders[0].Member])(head.Head);
+        MirrorFolder.Write(_copy.Folder.FileOf(MirrorFolder.CheckpointName), note.Encode());
+
+        AuditReport report = _copy.Fsck();
+
+        Assert.Empty(report.Findings);
+        Assert.Contains("not verified", report.Notes[^1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_entries_before_a_withheld_one_must_be_those_of_the_checkpoint()
+    {
+        await UpdateUpToAsync(Chains.Trip, 3);
+        MirrorHead head = MirrorHead.Read(_copy.Folder, null, TestMirror.Verify);
+        Checkpoint other = head.Head with { Root = Digest.Of([1]) };
+        SignedNote note = TestMirror.Cosigned(
+            head.Genesis.Draft.Founders.Select(each => each.Member))(other);
+        MirrorFolder.Write(_copy.Folder.FileOf(MirrorFolder.CheckpointName), note.Encode());
+
+        Assert.Equal(FindingClass.Log, Assert.Single(_copy.Fsck().Findings).Class);
+    }
+
+    /// <summary>Mirrors a node that serves all hashes, but only some blocks' entries.</summary>
+    private async Task<long> UpdateUpToAsync(ClusterChain chain, int blocks)
+    {
+        using TestMirror whole = TestMirror.Of(chain);
+        using TestMirror part = blocks == 0
+            ? TestMirror.New()
+            : TestMirror.Of(chain with { Blocks = [.. chain.Blocks.Take(blocks)] });
+        long size = blocks == 0 ? 0 : MirrorHead.Read(part.Folder, null, TestMirror.Verify).Size;
+        AuditReport report = await new MirrorUpdate(_copy.Folder, FetchAsync, TestMirror.Verify)
+            .RunAsync(null, TestContext.Current.CancellationToken);
+        Assert.Empty(report.Findings);
+        return size;
+
+        async Task<byte[]?> FetchAsync(string path, CancellationToken stop) =>
+            path == "v1/log/readable"
+                ? Encoding.ASCII.GetBytes(FormattableString.Invariant($"{{\"treeSize\":{size}}}"))
+                : path.StartsWith("tile/entries", StringComparison.Ordinal)
+                    ? await FromAsync(part, path)
+                    : await FromAsync(whole, path) ?? await FromAsync(part, path);
     }
 
     private Task<AuditReport> UpdateAsync(

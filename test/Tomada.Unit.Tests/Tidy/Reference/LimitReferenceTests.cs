@@ -14,7 +14,7 @@ public partial class LimitReferenceTests
     [
         ("MQTT API", "DeviceApi", "DeviceLimits"),
         ("Public API", "Node", "PublicApiLimits"),
-        ("Restricted audit", "Node.Platform", "ReaderLimits"),
+        ("Readers", "Node.Platform", "ReaderLimits"),
         ("Staff accounts and the audit log", "Node", "StaffLimits"),
         ("Dashboard and EVSE history", "Node.Devices", "EvseLimits"),
         ("Ledger", "Ledger", "LedgerLimits"),

@@ -1,0 +1,35 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.PublicApi.Privacy;
+
+/// <summary>
+/// Computes when a trip's stops are all in the past. A canceled or rejected trip counts with its
+/// windows, because its driver usually reserves the same stops again.
+/// </summary>
+internal static class TripEnd
+{
+    public static Timestamp Of(Trip trip, IEnumerable<Session> sessions) =>
+        trip.Legs.Select(leg => leg.Request)
+            .Concat((trip.Waiting?.Others ?? []).SelectMany(choice => choice))
+            .Select(leg => leg.Window.Until)
+            .Concat(sessions.Select(session => session.LastAt))
+            .Max();
+
+    /// <summary>
+    /// A rejected proposal can name any year. It counts only as far as a valid one can reach, or
+    /// one typing error would hold back the public log forever.
+    /// </summary>
+    public static Timestamp Of(ProposeTrip proposal, Timestamp proposedAt, Rules rules) => new(
+        Math.Clamp(
+            proposal.Legs.Concat((proposal.Wait?.Others ?? []).SelectMany(choice => choice))
+                .Max(leg => leg.Window.Until.UnixMs),
+            proposedAt.UnixMs,
+            proposedAt.UnixMs + rules.HorizonMs));
+
+    /// <summary>
+    /// Returns the longest time from a proposal to its trip's end: a leg can begin at the horizon,
+    /// and be extended by as much again.
+    /// </summary>
+    public static long LongestMs(Rules rules) => (2 * rules.HorizonMs) + rules.SessionGraceMs;
+}

@@ -1,0 +1,72 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using Tomada.Ledger;
+using Tomada.Node.PublicApi.Privacy;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+using Tomada.Testing.Driver;
+
+namespace Tomada.Api.Tests.Privacy;
+
+/// <summary>An entry is withheld through its trips, so none of them may be overlooked.</summary>
+public sealed partial class TripMentionTests
+{
+    [Theory]
+    [InlineData(2)]
+    [InlineData(4)]
+    [InlineData(5)]
+    [InlineData(7)]
+    public void Every_trip_in_the_text_of_an_entry_is_found_and_ends_in_time(long seed)
+    {
+        HashSet<string> trips = [];
+        int found = 0;
+
+        Assert.Null(new HistoryRun(History.Of(seed), Check).Run());
+
+        Assert.True(found > 0);
+
+        void Check(LedgerState before, AppliedBlock block)
+        {
+            foreach (EntryView entry in BlockView.Of(block).Entries)
+            {
+                if (entry.Transaction is { Content.Body: ProposeTrip } proposal)
+                {
+                    trips.Add($"{proposal.Id}");
+                }
+
+                HashSet<string> named =
+                    [.. Id().Matches(TextOf(entry)).Select(x => x.Value).Where(trips.Contains)];
+                Assert.Superset(named, TripMentions.Of(entry).Select(x => $"{x}").ToHashSet());
+                found += named.Count;
+            }
+
+            Assert.All(block.After.Calendar.Values.SelectMany(row => row), booking => Assert.True(
+                TripEnd.Of(block.After.Trips[booking.Leg.Trip], []) >= booking.Window.Until));
+        }
+    }
+
+    [Fact]
+    public void A_rejected_window_in_a_distant_year_counts_only_to_the_horizon()
+    {
+        Timestamp now = Timestamp.Parse("2027-01-05T12:00:00Z");
+        Timestamp typo = Timestamp.Parse("2072-01-05T12:00:00Z");
+        LegRequest leg = new(
+            new EvseId(LedgerWorld.A, "one"), new(typo, typo.Plus(TimeSpan.FromHours(1))), 1,
+            Digest.Zero, new Money(1, Currency.Brl), Digest.Zero);
+
+        Timestamp end =
+            TripEnd.Of(new(Digest.Zero, PriorityClass.Normal, 1_000, [leg]), now, Rules.Default);
+
+        Assert.Equal(Timestamp.Parse("2027-02-04T12:00:00Z"), end);
+    }
+
+    private static string TextOf(EntryView entry) => string.Join(
+        ' ',
+        Entry.EffectsOf(entry.Entry).Select(each => Effect.Codec.EncodeJson(each))
+            .Concat(entry.Transaction is { } one ? [Body.Codec.EncodeJson(one.Content.Body)] : [])
+            .Select(json => Encoding.UTF8.GetString(json))
+            .Append(entry.Outcome?.Detail));
+
+    [GeneratedRegex("[0-9a-f]{64}")]
+    private static partial Regex Id();
+}
