@@ -3670,7 +3670,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Create a token that opens a restricted ledger.
+         * Create a token that opens the whole ledger.
          * @description Role: control token only.
          */
         post: operations["createReaderToken"];
@@ -3690,7 +3690,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Create a token that opens a restricted ledger for one hour.
+         * Create a token that opens the whole ledger for one hour.
          * @description Role: `look`.
          */
         post: operations["createExplorerToken"];
@@ -8307,14 +8307,14 @@ export interface components {
             /** @description The origins that the node may contact. Null stands for the push services of Apple, Google, Microsoft and Mozilla. */
             services: null | string[];
         };
-        /** @description A token that opens a restricted ledger on every node of the network. */
+        /** @description A token that opens the whole ledger on every node of the network. */
         ReaderToken: {
             /** @description The bearer token for the public API. */
             token: string;
             /** @description The end of its validity, on the wall clock. */
             expires: components["schemas"]["Time"];
         };
-        /** @description A request for a token that opens a restricted ledger. */
+        /** @description A request for a token that opens the whole ledger. */
         ReaderTokenRequest: {
             /**
              * Format: int64

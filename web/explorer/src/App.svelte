@@ -3,7 +3,7 @@
   import { ownZone, visible } from '../../shared/format';
   import Navigation from '../../shared/ui/Navigation.svelte';
   import Shell from '../../shared/ui/Shell.svelte';
-  import { keepToken } from './access';
+  import { isVisitor, keepToken } from './access';
   import { tolerance } from './i18n/translate';
   import { Limits } from './limits';
   import { keys } from './lists';
@@ -23,6 +23,8 @@
   const tab = $derived(
     sections.flatMap(({ tabs }) => tabs).find(({ views }) => views.includes($route.view)),
   );
+  const titleWithoutTab = $derived($route.view === 'search' ? 'search.do'
+    : $route.view === 'sign-in' ? 'access.signIn' : 'unknown.title');
   const section = $derived(sections.find(({ tabs }) => tab && tabs.includes(tab)));
   const nav = $derived(sections.map((each) => ({
     href: each.tabs[0].href, label: $t(each.name), icon: each.icon, isCurrent: each === section,
@@ -69,7 +71,7 @@
 <Shell
   name={network?.name ?? 'Tomada'}
   subtitle={$t('app.subtitle')}
-  title={$t(tab?.name ?? ($route.view === 'search' ? 'search.do' : 'unknown.title'))}
+  title={$t(tab?.name ?? titleWithoutTab)}
   layout="top"
   {nav}
 >
@@ -112,6 +114,8 @@
         {#if network?.reader}
           <span>{$t('access.reader', { name: visible(network.reader) })}</span>
           <button type="button" class="link" onclick={signOut}>{$t('access.signOut')}</button>
+        {:else if isVisitor(network)}
+          <a href="#/sign-in">{$t('access.signIn')}</a>
         {/if}
         <a href="/openapi/v1.json">{$t('footer.api')}</a>
         {#if ownZone() !== 'UTC'}

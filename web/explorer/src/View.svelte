@@ -37,7 +37,7 @@
   const signIn = () => import('./views/SignIn.svelte');
 </script>
 
-{#if $locked && needsToken($route.view)}
+{#if $route.view === 'sign-in' || ($locked && needsToken($route.view))}
   <Lazy script={signIn}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
 {:else if $route.view === 'overview'}<Overview />
 {:else if $route.view === 'ledger'}<Ledger />

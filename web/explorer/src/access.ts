@@ -1,5 +1,5 @@
-// Signs a reader in to a network that restricts its audit. The token is a cookie, because event
-// streams and downloads cannot send a header. The browser forgets it when it closes.
+// Signs in a member or an auditor. The token is a cookie, because event streams and downloads
+// cannot send a header. The browser forgets it when it closes.
 import type { Network } from './api';
 import type { Route } from './route';
 
@@ -11,6 +11,10 @@ export const isToken = (text: string): boolean => form.test(text);
 /** Whether the node withholds entries from this browser. */
 export const isLocked = (network: Network | null): boolean =>
   network !== null && network.restrictedAudit && network.reader === null;
+
+/** Whether the node withholds the stops of recent trips from this browser. */
+export const isVisitor = (network: Network | null): boolean =>
+  network !== null && !network.clock.simulated && network.reader === null;
 
 export const needsToken = (view: Route['view']): boolean => !openViews.includes(view);
 

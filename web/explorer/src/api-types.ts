@@ -423,7 +423,7 @@ export interface paths {
         };
         /**
          * Get a charging session.
-         * @description If the network restricts its audit, this route needs a reader token.
+         * @description If the network restricts its audit, this route needs a reader token or the driver's credential.
          */
         get: operations["getSession"];
         put?: never;
@@ -563,6 +563,26 @@ export interface paths {
          * @description If the network restricts its audit, entries need a reader token.
          */
         get: operations["getTile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/log/readable": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get how much of the log you can download. Without a token, it ends before the oldest withheld trip.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
+        get: operations["getReadableLog"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1192,6 +1212,13 @@ export interface components {
             /** @description Ledger time. */
             now: components["schemas"]["Time"];
         };
+        /** @description An amount in withheld details. */
+        Amount: {
+            /** @description `PRICE_CAP` of a leg, `CDR`, `FEE` for a no-show fee or a penalty, or `OWED` for the part of a disputed charge that is owed. */
+            kind: string;
+            /** @description The amount. */
+            amount: components["schemas"]["Money"];
+        };
         /** @description An archived trip or ad hoc session, with a proof that can be verified offline. */
         ArchivedRecord: {
             /**
@@ -1221,6 +1248,8 @@ export interface components {
             receipt: null | string;
             /** @description The part of `record` that you requested by table and key. */
             row?: unknown;
+            /** @description True if the response has no proof, as in a state record. */
+            proofWithheld?: boolean;
         };
         /** @description A block with its entries. */
         Block: {
@@ -1749,6 +1778,8 @@ export interface components {
             transaction?: components["schemas"]["Transaction"];
             /** @description The changes that the rules made, if the type is RULE. */
             effects?: components["schemas"]["LedgerEffect"][];
+            /** @description Present if the type is RULE and the effects are withheld. */
+            withheld?: components["schemas"]["Withheld"];
         };
         /** @description Proof that a member signed two conflicting messages. To verify it offline, check the Ed25519 signatures in `first` and `second` against the two `signedBytes`. */
         Evidence: {
@@ -3695,7 +3726,7 @@ export interface components {
             recoveries?: components["schemas"]["Recovery"][];
             /** @description True if only members and admitted auditors can read entries. Otherwise absent. */
             restrictedAudit?: boolean;
-            /** @description The member's id or the auditor's name, if the audit is restricted and the request has a valid reader token. Otherwise absent. */
+            /** @description The member's id or the auditor's name, if the request has a valid reader token. Otherwise absent. */
             reader?: string;
             /** @description How far behind this node is. Present only on a follower. */
             follower?: components["schemas"]["Follower"];
@@ -4094,6 +4125,19 @@ export interface components {
              */
             treeSize: number;
         };
+        /** @description The part of the log whose raw entries this reader can download now. */
+        ReadableLog: {
+            /**
+             * Format: int64
+             * @description The height of its last block.
+             */
+            height: number;
+            /**
+             * Format: int64
+             * @description The number of its entries.
+             */
+            treeSize: number;
+        };
         /** @description A recovery block, with which members continued after the quorum was lost. */
         Recovery: {
             /**
@@ -4278,6 +4322,8 @@ export interface components {
             receipt: null | string;
             /** @description Present if the record is absent because it is archived. */
             archived?: components["schemas"]["ArchivedRecord"];
+            /** @description True if the state has a withheld trip, whose stops could be guessed from the hashes of a proof. The response then has the record, but no proof. */
+            proofWithheld?: boolean;
         };
         /** @description Daily statistics of the network. */
         Statistics: {
@@ -4432,6 +4478,8 @@ export interface components {
             body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerMoveLeg"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerReportCharge"] | components["schemas"]["LedgerRevokeCharge"] | components["schemas"]["LedgerUseLeg"] | components["schemas"]["LedgerReportLeg"] | components["schemas"]["LedgerRestoreRecord"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | components["schemas"]["LedgerVoteWriteOff"] | components["schemas"]["LedgerWithdrawPaymentReport"] | Record<string, unknown>;
             /** @description The changes that it made. Empty if it was rejected. */
             effects: components["schemas"]["LedgerEffect"][];
+            /** @description Present if the transaction concerns a withheld trip. The body and the effects are then empty, and a rejection has only its codes. */
+            withheld?: components["schemas"]["Withheld"];
         };
         /** @description A page of a list. */
         TransactionPage: {
@@ -4463,6 +4511,8 @@ export interface components {
             legs: components["schemas"]["Leg"][];
             /** @description The ProposeTrip transaction. */
             transaction: components["schemas"]["Digest"];
+            /** @description Present if the legs and the reason are withheld. */
+            withheld?: components["schemas"]["Withheld"];
         };
         /** @description A page of a list. */
         TripPage: {
@@ -4527,6 +4577,8 @@ export interface components {
              * @description The number of alternatives, which its ProposeTrip transaction lists.
              */
             otherChoices: number;
+            /** @description Present if the legs are withheld. */
+            withheld?: components["schemas"]["Withheld"];
         };
         /** @description A page of a list. */
         WaitingPage: {
@@ -4558,6 +4610,11 @@ export interface components {
         Window: {
             from: components["schemas"]["Time"];
             until: components["schemas"]["Time"];
+        };
+        /** @description Replaces the details of a trip that has not ended, or ended less than a day ago, for a reader without a token. */
+        Withheld: {
+            /** @description The amounts in the withheld details. */
+            amounts: components["schemas"]["Amount"][];
         };
     };
     responses: {
@@ -5385,6 +5442,28 @@ export interface operations {
                 };
                 content: {
                     "application/octet-stream": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getReadableLog: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReadableLog"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -18,6 +18,8 @@ export type Finding =
   | { state: 'gone' }
   /** What it takes was not to be had. */
   | { state: 'away' }
+  /** The proof needs a reader token. */
+  | { state: 'withheld' }
   /** Of a newer program than this page. */
   | { state: 'unknown' }
   | { state: 'lie' };

@@ -19,6 +19,11 @@ const outcome = part<Contract['Outcome']>()({
   reasons: maybe(part<Contract['Sentences']>()({ en: text, pt: text })),
 });
 
+/** Stands in for the details of a recent trip, which a reader without a token does not get. */
+const withheld = maybe(part<Contract['Withheld']>()({
+  amounts: list(part<Contract['Amount']>()({ kind: text, amount: money })),
+}));
+
 export const readNetwork = part<Contract['Network']>()({
   id: text, name: text, protocolVersion: or(integer, 1), height: integer, treeSize: integer,
   members: or(list(text), []), n: integer, f: integer, q: integer,
@@ -43,11 +48,12 @@ export const readBlockSummary = part<Contract['BlockSummary']>()(summaryFields);
 export const readTransaction = part<Contract['Transaction']>()({
   id: text, height: integer, index: integer, company: or(text, ''), kind: text,
   lane: maybe(integer), number: maybe(integer), validUntil: maybe(text),
-  outcome, time: or(text, ''), body: any, effects: or(list(effect), []),
+  outcome, time: or(text, ''), body: any, effects: or(list(effect), []), withheld,
 });
 
 const entry = part<Contract['Entry']>()({
   index: integer, type: text, transaction: maybe(readTransaction), effects: or(list(effect), []),
+  withheld,
 });
 
 export const readBlock = part<Contract['Block']>()({
@@ -94,6 +100,7 @@ const leg = part<Contract['Leg']>()({
 export const readTrip = part<Contract['Trip']>()({
   id: text, home: or(text, ''), state: or(text, ''), proposedAt: or(text, ''),
   decideBy: maybe(text), reason: maybe(text), legs: or(list(leg), []), transaction: or(text, ''),
+  withheld,
 });
 
 export const readWaiting = part<Contract['Waiting']>()({
@@ -274,6 +281,7 @@ export const readEvidence = part<Contract['Evidence']>()({
 });
 
 export type Money = Value<typeof money>;
+export type Withheld = NonNullable<Value<typeof withheld>>;
 export type Outcome = Value<typeof outcome>;
 export type Entry = Value<typeof entry>;
 export type Effect = Value<typeof effect>;

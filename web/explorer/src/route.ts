@@ -5,6 +5,7 @@ import type { Wish } from './sites';
 export type Route =
   | { view: 'overview' }
   | { view: 'ledger' }
+  | { view: 'sign-in' }
   | { view: 'prices' }
   | { view: 'bills' }
   | { view: 'disputes' }
@@ -67,6 +68,7 @@ export function routeOf({ parts, query }: Address): Route {
     case 'settlements':
       return one === undefined ? { view } : { view: 'settlement', period: one };
     case 'ledger':
+    case 'sign-in':
     case 'prices':
     case 'disputes':
     case 'numbers':

@@ -1,7 +1,7 @@
 // What this browser checks by itself. Nothing that is shown waits for a verdict.
 import { get, writable } from 'svelte/store';
 import {
-  Checker, type Difference, type Shown, type SplitView, type Verdict,
+  Checker, NeedsToken, type Difference, type Shown, type SplitView, type Verdict,
 } from '../../shared/proof/checker';
 import { weigh, type Claim, type Finding } from './claims';
 import { Limits } from './limits';
@@ -24,6 +24,9 @@ export const trust = writable<Trust>(nothing);
 
 async function read(path: string) {
   const response = await nodes.fetch(path, { signal: AbortSignal.timeout(Limits.requestTimeoutMs) });
+  if (response.status === 401) {
+    throw new NeedsToken(path);
+  }
   if (!response.ok) {
     throw new Error(`${path}: ${response.status}`);
   }
@@ -78,7 +81,7 @@ export async function prove<T>(claim: Claim<T>, shown: T, read: () => Promise<T>
     finding = await weigh(claim, shown, { height, read, rowsAt: (at) => checker.rowsAt(at) });
     return finding.state === 'lie' ? { state: 'lie', difference: 'record' } : { state: 'checked' };
   }));
-  return finding ?? { state: state === 'lie' || state === 'unknown' ? state : 'away' };
+  return finding ?? { state: state === 'checked' || state === 'waiting' ? 'away' : state };
 }
 
 /** An entry under a cosigned head, in hexadecimal; null where it was not to be had. */

@@ -5,7 +5,7 @@ import { blockFeed } from '../src/blockFeed';
 import { Limits } from '../src/limits';
 import { headlineOf } from '../src/sentences/headline';
 
-const header: Entry = { index: 0, type: 'SEAL', transaction: null, effects: [] };
+const header: Entry = { index: 0, type: 'SEAL', transaction: null, effects: [], withheld: null };
 const rule = (kind: string): Entry => ({ ...header, type: 'RULE', effects: [{ kind, body: {} }] });
 const entry = (kind: string, code = 'APPLIED'): Entry => ({
   ...header,

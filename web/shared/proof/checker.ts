@@ -25,6 +25,8 @@ export type Verdict =
   | { state: 'waiting' }
   /** What it takes was not to be had. */
   | { state: 'away' }
+  /** The proof needs a reader token. */
+  | { state: 'withheld' }
   /** Of a newer program than this page. */
   | { state: 'unknown' }
   | { state: 'lie'; difference: Difference };
@@ -48,6 +50,9 @@ class Doubt extends Error {
     super(difference);
   }
 }
+
+/** The node sends these bytes only to members and auditors. */
+export class NeedsToken extends Error {}
 
 const tileWidth = 256;
 /** A head is read anew at most this often, in ms. */
@@ -144,7 +149,11 @@ export class Checker {
         table, key: keyText(key), height: String(height), wait: rowWait,
       });
       const response = text.decode(await this.world.read(`/v1/state?${query.toString()}`));
-      const { bytes, archived } = JSON.parse(response) as { bytes: string; archived?: Archived };
+      const { bytes, archived, proofWithheld } =
+        JSON.parse(response) as { bytes: string; archived?: Archived; proofWithheld?: boolean };
+      if (proofWithheld) {
+        throw new NeedsToken(table);
+      }
       const { seal, row } = readRow(unhex(bytes), table, key);
       const index = seal.firstIndex + seal.count;
       // A reading that is under way may have begun before the block was cosigned.
@@ -201,6 +210,9 @@ export class Checker {
       }
       if (cause instanceof Lie || cause instanceof SyntaxError) {
         return { state: 'lie', difference: 'log' };
+      }
+      if (cause instanceof NeedsToken) {
+        return { state: 'withheld' };
       }
       return { state: cause instanceof Unknown ? 'unknown' : 'away' };
     }

@@ -257,9 +257,9 @@ export const t = texts({
     + 'público todo o histórico.',
   ],
   'help.auditors': [
-    'They can read the whole ledger while the audit is restricted. Confirm each key with its auditor.',
-    'Eles podem ler todo o livro-razão enquanto a auditoria for restrita. Confirme cada chave com '
-    + 'o respectivo auditor.',
+    'They can read the whole ledger, including drivers’ next stops. Confirm each key with its auditor.',
+    'Eles podem ler todo o livro-razão e ver as próximas paradas dos motoristas. Confirme cada '
+    + 'chave com o respectivo auditor.',
   ],
   'auditor.none': ['None', 'Nenhum'],
   'auditor.name': ['Auditor’s name', 'Nome do auditor'],

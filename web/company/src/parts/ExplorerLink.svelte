@@ -1,17 +1,14 @@
 <script lang="ts">
-  // A link into the explorer. If the network restricts its audit, it also signs the user in there.
-  import { control, facts } from '../world';
+  // A link into the explorer. It also signs the user in there, so that nothing is withheld.
+  import { control } from '../world';
 
   const { explorer, path = '#/', text }: { explorer: string; path?: string; text: string } = $props();
 
   async function open(event: MouseEvent) {
-    if ($facts?.rules?.rules.restrictedAudit) {
-      event.preventDefault();
-      // Without a token, the explorer shows its own sign-in page.
-      const made = await control.post('/reader-tokens/explorer', {})
-        .catch(() => null);
-      location.assign(`${explorer}#${made?.token ?? ''}${path.slice(1)}`);
-    }
+    event.preventDefault();
+    // Without a token, the explorer offers its own sign-in page.
+    const made = await control.post('/reader-tokens/explorer', {}).catch(() => null);
+    location.assign(`${explorer}#${made?.token ?? ''}${path.slice(1)}`);
   }
 </script>
 

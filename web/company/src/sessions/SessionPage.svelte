@@ -125,7 +125,7 @@
                 <ExplorerLink
                   {explorer}
                   path={link(cdr ? ['bills', cdr.session] : ['trips', id.slice(0, 64)])}
-                  text={$t(facts.rules?.rules.restrictedAudit ? 'ledgerRecord' : 'publicRecord')}
+                  text={$t('ledgerRecord')}
                 />
               {/if}
             </dd>

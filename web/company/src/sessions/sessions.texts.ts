@@ -108,7 +108,6 @@ export const t = texts({
   settledIn: ['Settlement', 'Liquidação'],
   period: ['Period {n}', 'Período {n}'],
   ledgerRecord: ['Ledger record', 'Registro no livro-razão'],
-  publicRecord: ['Public record', 'Registro público'],
   cause: ['Cause', 'Causa'],
   'cause.FAULTED': ['The charge point had a fault', 'O ponto de recarga apresentou falha'],
   'cause.INOPERATIVE': [

@@ -105,7 +105,7 @@ export const t = texts({
   'action.saveDriver': ['Save driver', 'Salvar motorista'],
   'action.createDriverLink': ['Create driver sign-in link', 'Criar link de acesso de motorista'],
   'action.previewImport': ['Preview import', 'Gerar prévia da importação'],
-  'action.createExplorerToken': ['Open restricted explorer', 'Abrir explorador restrito'],
+  'action.createExplorerToken': ['Sign in to the explorer', 'Entrar no explorador'],
   'action.createReaderToken': ['Create reader token', 'Criar token de leitura'],
   'action.previewSpreadsheet': ['Preview spreadsheet', 'Gerar prévia da planilha'],
   'action.importSpreadsheet': ['Import spreadsheet', 'Importar planilha'],

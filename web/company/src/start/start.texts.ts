@@ -37,10 +37,10 @@ export const t = texts({
   ],
   'audit.public': ['Anyone', 'Qualquer pessoa'],
   'audit.public.hint': [
-    'Anyone can verify the records. Someone who sees a car at one reserved stop can look up where '
-    + 'and when it stops next.',
-    'Qualquer pessoa pode verificar os registros. Quem vê um carro em uma parada reservada pode '
-    + 'consultar onde e quando será a próxima.',
+    'Anyone can verify the records. The places and times of a trip become public a day after it '
+    + 'ends, without the driver’s name.',
+    'Qualquer pessoa pode verificar os registros. Os locais e horários de uma viagem ficam '
+    + 'públicos um dia após o seu fim, sem o nome do motorista.',
   ],
   'audit.restricted': ['Only members and auditors', 'Somente membros e auditores'],
   'audit.restricted.hint': [

@@ -1,4 +1,4 @@
-// The sign-in page of a network that restricts its audit.
+// The sign-in page for members and auditors.
 import { texts } from '../../../shared/texts';
 
 export const t = texts({
@@ -9,7 +9,6 @@ export const t = texts({
     'Os membros votaram por mostrar viagens, sessões e pagamentos apenas a membros e auditores '
       + 'admitidos. Carregadores, preços e disponibilidade são públicos.',
   ],
-  'access.signIn': ['Sign in', 'Entrar'],
   'access.token': ['Reader token', 'Token de leitura'],
   'access.hint': [
     'Staff can open the explorer from the staff app. Auditors create a token with the command '

@@ -34,6 +34,21 @@ export const t = texts({
   'footer.api': ['API', 'API'],
 
   'access.reader': ['Signed in as {name}', 'Conectado como {name}'],
+  'access.signIn': ['Sign in', 'Entrar'],
+  'withheld.why': [
+    'To protect drivers, the places and times of a trip appear a day after it ends. Until then, '
+      + 'only its driver, the members and admitted auditors see them.',
+    'Para proteger os motoristas, os locais e horários de uma viagem aparecem um dia após o seu '
+      + 'fim. Até lá, só o motorista, os membros e os auditores admitidos podem vê-los.',
+  ],
+  'withheld.cdrs': [
+    'This list leaves out the CDRs of those trips.', 'Esta lista omite os CDRs dessas viagens.',
+  ],
+  'withheld.trip': ['Stops not public yet', 'Paradas ainda não públicas'],
+  'withheld.PRICE_CAP': ['Maximum cost of a stop', 'Custo máximo de uma parada'],
+  'withheld.CDR': ['Amount of the CDR', 'Valor do CDR'],
+  'withheld.FEE': ['Fee or penalty', 'Taxa ou multa'],
+  'withheld.OWED': ['Amount owed', 'Valor devido'],
   'access.signOut': ['Sign out', 'Sair'],
   'connection.connecting': ['Connecting…', 'Conectando…'],
   'connection.live': ['Live', 'Ao vivo'],

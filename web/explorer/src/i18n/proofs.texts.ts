@@ -61,6 +61,12 @@ export const t = texts({
     'Your browser could not verify {what}, because finished records expire.',
     'Seu navegador não conseguiu verificar {what}, pois registros concluídos expiram.',
   ],
+  'proven.withheld': [
+    'Your browser cannot verify {what} unless you sign in, because a proof could reveal where a '
+      + 'driver stops next.',
+    'Seu navegador só pode verificar {what} se você entrar, pois uma prova poderia revelar a '
+      + 'próxima parada de um motorista.',
+  ],
   'proven.away': [
     'Your browser could not verify {what} yet, because the server sent no proof.',
     'Seu navegador ainda não conseguiu verificar {what}, pois o servidor não enviou a prova.',

@@ -27,6 +27,7 @@
         {$t('block.sealEntry')}
       {:else if entry.type === 'RULE'}
         {sentenceOfRules(entry.effects, $reader)}
+        {#if entry.withheld}<span class="soft">{$t('withheld.trip')}</span>{/if}
       {:else}{visible(entry.type)}{/if}
       <div class="row soft small">
         {#if transaction}<Company id={transaction.company} />

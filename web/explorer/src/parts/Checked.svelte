@@ -5,7 +5,7 @@
   import { t } from '../world';
 
   interface Props {
-    transaction: Shown;
+    transaction: Shown & { withheld?: unknown };
     /** Whether what else is shown of it says the same. */
     agrees?: boolean;
   }
@@ -19,6 +19,9 @@
     let isOver = false;
     // What was found of another transaction says nothing of this one.
     verdict = null;
+    if (shown.withheld) {
+      return undefined;
+    }
     const look = async () => {
       const found = await check(shown);
       if (isOver) {

@@ -66,6 +66,7 @@
 
   const unchecked = {
     moved: 'proven.checking', gone: 'proven.gone', away: 'proven.away', unknown: 'proven.unknown',
+    withheld: 'proven.withheld',
   } as const;
 </script>
 

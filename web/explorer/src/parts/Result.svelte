@@ -5,6 +5,7 @@
   import Shown from '../../../shared/ui/Loaded.svelte';
   import type { Loaded } from '../load.svelte';
   import { live, t } from '../world';
+  import Withheld from './Withheld.svelte';
 
   const { from, children }: { from: Loaded<T>; children: Snippet<[T]> } = $props();
 
@@ -23,4 +24,5 @@
   });
 </script>
 
-<Shown from={{ data: from.data ?? undefined, error, refresh: from.again }} {children} />
+{#if from.error?.status === 401}<Withheld />
+{:else}<Shown from={{ data: from.data ?? undefined, error, refresh: from.again }} {children} />{/if}

@@ -15,7 +15,9 @@
     {#each trips as trip (trip.id)}
       {@const { id, legs, home, proposedAt } = trip}
       <li>
-        <a href={link(['trips', id])}>{legs.map((leg) => $nameOf(leg.evse)).join(' → ')}</a>
+        <a href={link(['trips', id])}>
+          {trip.withheld ? $t('withheld.trip') : legs.map((leg) => $nameOf(leg.evse)).join(' → ')}
+        </a>
         <div class="row soft small">
           <TripState {trip} />
           <Company id={home} />

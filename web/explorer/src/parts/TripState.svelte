@@ -6,7 +6,8 @@
   import State from './State.svelte';
 
   const { trip }: { trip: Trip } = $props();
-  const isUnused = $derived(trip.state === 'PARTIAL' && !trip.legs.some((leg) => leg.cdr));
+  const isUnused = $derived(
+    trip.state === 'PARTIAL' && !trip.withheld && !trip.legs.some((leg) => leg.cdr));
 </script>
 
 <State state={trip.state} text={isUnused ? $t('trip.notCompleted') : undefined} />

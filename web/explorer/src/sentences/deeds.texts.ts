@@ -286,6 +286,10 @@ export const t = texts({
     '{who} [submitted|tried to submit] a transaction of the unknown type “{kind}”',
     '{who} [enviou|tentou enviar] uma transação do tipo desconhecido “{kind}”',
   ],
+  withheld: [
+    '{kind}: [a|a rejected] transaction of {who}, whose details are not public yet',
+    '{kind}: uma transação [de|recusada de] {who}, cujos detalhes ainda não são públicos',
+  ],
   refused: [
     '{did}. The transaction was rejected because {why}',
     '{did}. A transação foi recusada porque {why}',

@@ -1,5 +1,6 @@
 // A transaction, or what the rules did at a deadline, in plain sentences.
 import { isRefused, type Effect, type Transaction } from '../api';
+import { t as kinds } from '../i18n/kinds.texts';
 import { ApiError } from '../reading';
 import { deeds } from './deeds';
 import { effects } from './effects';
@@ -38,12 +39,18 @@ function ofManyTrips(list: readonly Effect[], tell: Telling): string[] {
 }
 
 export function sentenceOf(
-  transaction: Pick<Transaction, 'company' | 'kind' | 'body' | 'outcome' | 'effects'>,
+  transaction: Pick<Transaction, 'company' | 'kind' | 'body' | 'outcome' | 'effects'>
+    & Partial<Pick<Transaction, 'withheld'>>,
   reader: Reader,
 ): string {
   const tell = new Telling(reader);
   const refused = isRefused(transaction);
   const who = tell.name(transaction.company);
+  if (transaction.withheld) {
+    const key = `kind.${transaction.kind}`;
+    const kind = kinds.has(key) ? kinds.in(reader.language)(key) : tell.name(transaction.kind);
+    return `${tell.say('withheld', { who, kind }, !refused)}.`;
+  }
   const say = Object.hasOwn(deeds, transaction.kind) ? deeds[transaction.kind] : undefined;
   const other = ['other', { kind: tell.name(transaction.kind) }] as const;
   const [phrase, values] = say === undefined

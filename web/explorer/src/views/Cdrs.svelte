@@ -1,7 +1,9 @@
 <script lang="ts">
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import { isVisitor } from '../access';
   import CdrList from '../parts/CdrList.svelte';
-  import { t } from '../world';
+  import Withheld from '../parts/Withheld.svelte';
+  import { live, t } from '../world';
 
   const { disputed = false }: { disputed?: boolean } = $props();
 
@@ -9,6 +11,7 @@
 </script>
 
 <PageHeader {title} subtitle={$t(disputed ? 'disputes.lead' : 'cdrs.lead')} />
+{#if isVisitor($live.network)}<Withheld more={$t('withheld.cdrs')} />{/if}
 <section class="card">
   <CdrList
     filter={disputed ? { disputed } : {}}

@@ -1,8 +1,8 @@
 <script lang="ts">
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
-  import { isLocked, isToken, keepToken } from '../access';
+  import { isToken, keepToken } from '../access';
   import { t } from '../i18n/access.texts';
-  import { api, nodes, t as frame } from '../world';
+  import { api, locked, nodes, t as frame } from '../world';
 
   let token = $state('');
   let isRejected = $state(false);
@@ -10,16 +10,22 @@
   async function signIn(event: SubmitEvent) {
     event.preventDefault();
     keepToken(isToken(token.trim()) ? token.trim() : null);
-    isRejected = await api.network().then(isLocked, () => true);
+    isRejected = await api.network().then(({ reader }) => reader === null, () => true);
     if (isRejected) {
       keepToken(null);
     } else {
+      if (location.hash === '#/sign-in') {
+        location.hash = '#/trips';
+      }
       location.reload();
     }
   }
 </script>
 
-<PageHeader title={$t('access.title')} subtitle={$t('access.text')}>
+<PageHeader
+  title={$locked ? $t('access.title') : $frame('access.signIn')}
+  subtitle={$locked ? $t('access.text') : $frame('withheld.why')}
+>
   <a class="button" href="#/stations">{$frame('nav.stations')}</a>
   <a class="button" href="#/prices">{$frame('nav.prices')}</a>
 </PageHeader>
@@ -40,7 +46,7 @@
     />
     {#if isRejected}<p class="bad" role="alert">{$t('access.rejected')}</p>{/if}
     <p id="hint" class="soft small">{$t('access.hint')}</p>
-    <p><button type="submit" class="button primary">{$t('access.signIn')}</button></p>
+    <p><button type="submit" class="button primary">{$frame('access.signIn')}</button></p>
   </form>
 {/if}
 

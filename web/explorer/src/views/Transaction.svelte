@@ -12,6 +12,7 @@
   import ReceiptCard from '../parts/ReceiptCard.svelte';
   import Result from '../parts/Result.svelte';
   import Time from '../parts/Time.svelte';
+  import Withheld from '../parts/Withheld.svelte';
   import { link } from '../../../shared/router';
   import { sentenceOf } from '../sentences/sentence';
   import { tripsOf } from '../tripsOf';
@@ -83,7 +84,8 @@
             <dd><a href={link(['bills', bill])}>{$t('transaction.bill')}</a></dd>{/if}
         </dl>
       </section>
-      <ReceiptCard id={transaction.id} />
+      {#if transaction.withheld}<Withheld amounts={transaction.withheld.amounts} />
+      {:else}<ReceiptCard id={transaction.id} />{/if}
       <section class="card" aria-labelledby="written">
         <h2 id="written">{$t('transaction.written')}</h2>
         <dl class="facts">
@@ -102,23 +104,25 @@
             <dd>{transaction.lane} · {integer(transaction.number, $language)}</dd>
           {/if}
         </dl>
-        <EntryBytes index={transaction.index} />
+        {#if !transaction.withheld}<EntryBytes index={transaction.index} />{/if}
       </section>
-      <section class="card" aria-labelledby="body">
-        <h2 id="body">{$t('transaction.body')}</h2>
-        <JsonTree value={transaction.body} />
-      </section>
-      <section class="card" aria-labelledby="effects">
-        <h2 id="effects">{$t('transaction.effects')}</h2>
-        {#each transaction.effects as effect, i (i)}
-          <div class="effect">
-            <h3>{visible(effect.kind)}</h3>
-            <JsonTree value={effect.body} />
-          </div>
-        {:else}
-          <p class="soft">{$t('transaction.noEffects')}</p>
-        {/each}
-      </section>
+      {#if !transaction.withheld}
+        <section class="card" aria-labelledby="body">
+          <h2 id="body">{$t('transaction.body')}</h2>
+          <JsonTree value={transaction.body} />
+        </section>
+        <section class="card" aria-labelledby="effects">
+          <h2 id="effects">{$t('transaction.effects')}</h2>
+          {#each transaction.effects as effect, i (i)}
+            <div class="effect">
+              <h3>{visible(effect.kind)}</h3>
+              <JsonTree value={effect.body} />
+            </div>
+          {:else}
+            <p class="soft">{$t('transaction.noEffects')}</p>
+          {/each}
+        </section>
+      {/if}
       <!-- The glossary is optional, so a failed script is ignored. -->
       {#await terms then Terms}
         {#if Terms}<Terms {transaction} />{/if}

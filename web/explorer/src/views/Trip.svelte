@@ -21,6 +21,7 @@
   import TripMap from '../parts/TripMap.svelte';
   import TripState from '../parts/TripState.svelte';
   import TripSteps from '../parts/TripSteps.svelte';
+  import Withheld from '../parts/Withheld.svelte';
   import { link } from '../../../shared/router';
   import { sentenceOf } from '../sentences/sentence';
   import { Telling } from '../sentences/telling';
@@ -91,7 +92,8 @@
           <Checked transaction={proposal.data} agrees={fitsRefusal(trip, proposal.data)} />
         </p>{/if}
       <!-- A trip that the rules refused has never been in the state: its transaction is all. -->
-      {#if !proposal.data || !isRefused(proposal.data)}
+      {#if trip.withheld}<Withheld amounts={trip.withheld.amounts} />
+      {:else if !proposal.data || !isRefused(proposal.data)}
         <Proven
           what={$t('proven.trip')}
           claim={tripClaim(id)}
@@ -101,7 +103,7 @@
         />
       {/if}
       <div class="grid" style:--column="24rem">
-        <TripMap legs={trip.legs} locations={locations.data ?? []} />
+        {#if !trip.withheld}<TripMap legs={trip.legs} locations={locations.data ?? []} />{/if}
         <div class="stack">
           <section class="card">
             <dl class="facts">
@@ -122,10 +124,12 @@
                 <dd>{total}</dd>{/if}
             </dl>
           </section>
-          <section class="card" aria-labelledby="timeline">
-            <h2 id="timeline">{$t('trip.timeline')}</h2>
-            <LegTimeline legs={trip.legs} />
-          </section>
+          {#if !trip.withheld}
+            <section class="card" aria-labelledby="timeline">
+              <h2 id="timeline">{$t('trip.timeline')}</h2>
+              <LegTimeline legs={trip.legs} />
+            </section>
+          {/if}
         </div>
       </div>
 
@@ -193,7 +197,7 @@
           </li>
         {/each}
       </ol>
-      {#key trip.id}<TripSteps {trip} />{/key}
+      {#if !trip.withheld}{#key trip.id}<TripSteps {trip} />{/key}{/if}
       {#each trip.legs.filter(owesPenalty) as { number } (number)}
         <Dispute id="{id}/{number}" title={$t('dispute.ofLeg', { number })} />
       {/each}

@@ -1,17 +1,20 @@
 <script lang="ts">
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import { isVisitor } from '../access';
   import { tripList } from '../lists';
   import { loadList } from '../load.svelte';
   import More from '../parts/More.svelte';
   import Result from '../parts/Result.svelte';
   import TripRows from '../parts/TripRows.svelte';
-  import { t } from '../world';
+  import Withheld from '../parts/Withheld.svelte';
+  import { live, t } from '../world';
 
   const list = loadList(() => tripList);
 </script>
 
 <div class="stack">
   <PageHeader title={$t('nav.trips')} subtitle={$t('trips.lead')} />
+  {#if isVisitor($live.network)}<Withheld />{/if}
   <Result from={list}>
     {#snippet children(trips)}
       <section class="card">

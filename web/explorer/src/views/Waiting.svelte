@@ -1,5 +1,6 @@
 <script lang="ts">
   import { share, visible } from '../../../shared/format';
+  import { isVisitor } from '../access';
   import type { Waiting } from '../api';
   import { t } from '../i18n/waiting.texts';
   import { Limits } from '../limits';
@@ -11,9 +12,10 @@
   import More from '../parts/More.svelte';
   import Proven from '../parts/Proven.svelte';
   import Result from '../parts/Result.svelte';
+  import Withheld from '../parts/Withheld.svelte';
   import { link } from '../../../shared/router';
   import { readFairness, waitingClaim, type Fairness } from '../waiting';
-  import { api, during, language, nameOf, when } from '../world';
+  import { api, during, language, live, nameOf, when } from '../world';
 
   const list = loadList(() => waitingList);
   const fairness = load(
@@ -26,6 +28,7 @@
 </script>
 
 <p class="lead soft">{$t('waiting.lead')}</p>
+{#if isVisitor($live.network)}<Withheld />{/if}
 <section class="card" aria-labelledby="list">
   <h2 id="list">{$t('waiting.list')}</h2>
   <Result from={list}>
