@@ -17,6 +17,9 @@ public sealed class MirrorBlocks(MirrorFolder mirror, Digest network, VerifySign
     /// <summary>The height of the last block that was read from the mirror.</summary>
     public long Height { get; private set; }
 
+    /// <summary>The number of later entries of which the mirror has only the hashes.</summary>
+    public long Withheld { get; private set; }
+
     /// <summary>Yields the blocks that follow the node's last block, one at a time.</summary>
     /// <param name="height">The height of the node's last block.</param>
     /// <param name="tip">The digest of that block.</param>
@@ -24,6 +27,7 @@ public sealed class MirrorBlocks(MirrorFolder mirror, Digest network, VerifySign
     public IEnumerable<ConsensusMessage.Decided> After(long height, Digest tip)
     {
         MirrorHead head = MirrorHead.Read(mirror, network, verify);
+        Withheld = head.Withheld;
         FindingList findings = new();
         ChainReader chain = new(mirror, head, findings, null);
         LogBlock? before = null;

@@ -148,7 +148,7 @@ public class ContinueTests
         await EditionVote.RaiseToNewestAsync(all[..2], all[2], stop);
         await all[2].PublishAsync("PublishPage", new JsonObject(), stop);
         foreach (string[] line in (string[][])[
-            ["mirror", $"http://{all[2].Endpoints!["http"]}", "--out", mirror],
+            await all[2].MirrorCommandAsync(mirror, stop),
             ["replay", mirror]])
         {
             await using OutsideProcess audit =

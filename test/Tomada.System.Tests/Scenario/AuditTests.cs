@@ -65,7 +65,8 @@ public sealed class AuditTests(OutsideNetwork network)
         string policy = await SaveAsync("/v1/network/policy", folder, "policy", stop);
         await EndsAsync(Passed, stop, "verify-receipt", receipt, "--policy", policy);
 
-        string mirror = await MirrorAsync(network.A, stop);
+        string mirror = Path.Combine(folder, "mirror");
+        await EndsAsync(Passed, stop, await network.A.MirrorCommandAsync(mirror, stop));
         await EndsAsync(
             Passed, stop, "verify-checkpoint", Path.Combine(mirror, "checkpoint"),
             "--policy", policy);

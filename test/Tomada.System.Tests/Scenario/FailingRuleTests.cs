@@ -163,7 +163,7 @@ public sealed class FailingRuleTests : IAsyncDisposable
             "the newest block to be cosigned");
         string mirror = Path.Combine(_network.NewFolder(), "mirror");
         foreach (string[] command in (string[][])
-            [["mirror", $"http://{A.Endpoints!["http"]}", "--out", mirror], ["replay", mirror]])
+            [await A.MirrorCommandAsync(mirror, stop), ["replay", mirror]])
         {
             Ended ended = await OutsideProcess.RunAsync(stop, ["audit", .. command]);
             Assert.True(ended.ExitCode == 0, $"{ended.Output}\n{ended.Errors}");

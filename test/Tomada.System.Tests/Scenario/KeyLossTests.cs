@@ -272,7 +272,7 @@ public sealed class KeyLossTests : IAsyncLifetime
             "the newest block to be cosigned");
         string mirror = Path.Combine(_network.NewFolder(), "mirror");
         foreach (string[] command in (string[][])
-            [["mirror", $"http://{A.Endpoints!["http"]}", "--out", mirror], ["replay", mirror]])
+            [await A.MirrorCommandAsync(mirror, Stop), ["replay", mirror]])
         {
             Ended ended = await OutsideProcess.RunAsync(Stop, ["audit", .. command]);
             Assert.True(ended.ExitCode == 0, $"{ended.Output}\n{ended.Errors}");

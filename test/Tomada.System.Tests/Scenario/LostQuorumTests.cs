@@ -230,12 +230,17 @@ public sealed class LostQuorumTests : IAsyncLifetime
         await Steps.DecideAsync(sole);
         long last = await Steps.DecideAsync(sole);
         Expect(await Steps.MirrorAsync(sole, mirror), 0);
+        string partial = _network.NewFolder();
+        Expect(
+            await Steps.AuditAsync("mirror", $"http://{sole.Endpoints!["http"]}", "--out", partial),
+            0, "withheld");
         await Steps.RestoreAsync(sole, backup);
         await Steps.StartAsync(sole);
 
         Answer paused = await Steps.SubmitAsync(sole);
         Assert.Contains("tomada network recover", paused.Text, StringComparison.Ordinal);
         Expect(await Steps.RecoverAsync(sole, "--yes"), 1, "--mirror", "--accept-loss");
+        Expect(await Steps.RecoverAsync(sole, "--mirror", partial, "--yes"), 1, "without a token");
         Expect(
             await Steps.RecoverAsync(sole, "--mirror", mirror, "--yes"), 0,
             "Imported blocks", "resume voting");

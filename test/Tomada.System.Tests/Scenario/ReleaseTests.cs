@@ -220,7 +220,7 @@ public sealed class ReleaseTests : IAsyncLifetime
 
         string mirror = Path.Combine(_network.NewFolder(), "mirror");
         foreach (string[] line in (string[][])[
-            ["mirror", $"http://{C.Endpoints!["http"]}", "--out", mirror],
+            await C.MirrorCommandAsync(mirror, stop),
             ["fsck", mirror],
             ["replay", mirror]])
         {

@@ -104,8 +104,23 @@ internal sealed class Company(string id, string folder)
         await StartAsync(stop);
     }
 
-    public Task<Answer> GetAsync(string path, CancellationToken stop) =>
-        SendAsync(HttpMethod.Get, "http", path, null, null, stop);
+    /// <summary>Reads the public API, with a reader token if the node withholds something.</summary>
+    public async Task<Answer> GetAsync(string path, CancellationToken stop)
+    {
+        Answer answer = await SendAsync(HttpMethod.Get, "http", path, null, null, stop);
+        return answer.Text.Contains("withheld", StringComparison.OrdinalIgnoreCase)
+            && await CreateReaderTokenAsync(stop) is { } token
+            ? await SendAsync(HttpMethod.Get, "http", path, null, token, stop)
+            : answer;
+    }
+
+    /// <summary>Returns the words after 'tomada audit' that copy the whole log.</summary>
+    public async Task<string[]> MirrorCommandAsync(string folder, CancellationToken stop)
+    {
+        string token = $"{Data}.reader-token";
+        await File.WriteAllTextAsync(token, await CreateReaderTokenAsync(stop), stop);
+        return ["mirror", $"http://{Endpoints!["http"]}", "--out", folder, "--token-file", token];
+    }
 
     public Task<Answer> ControlAsync(string path, string? json, CancellationToken stop) =>
         SendAsync(
@@ -199,6 +214,10 @@ internal sealed class Company(string id, string folder)
 
     protected override Task<string> DescribeExitAsync() =>
         _inProcess is null ? base.DescribeExitAsync() : Task.FromResult($"{_inProcess.Failure}");
+
+    private async Task<string?> CreateReaderTokenAsync(CancellationToken stop) =>
+        (string?)(await ControlAsync("/control/v1/reader-tokens", """{"validMs":3600000}""", stop))
+            .Json["token"];
 }
 
 /// <summary>What an HTTP request came to.</summary>

@@ -14,10 +14,11 @@ internal static class MirrorImport
 {
     private static readonly TimeSpan s_progressPeriod = TimeSpan.FromSeconds(2);
 
-    /// <returns>The height of the mirror's last block.</returns>
+    /// <returns>The height of the mirror's last block, or null if the log is known to go on.
+    /// </returns>
     /// <exception cref="UserException">The mirror is unusable, or the node rejects a block.
     /// </exception>
-    public static async Task<long> RunAsync(
+    public static async Task<long?> RunAsync(
         ControlClient control, MirrorFolder mirror, CancellationToken stop)
     {
         StatusAnswer start = await control.StatusAsync(stop);
@@ -56,7 +57,15 @@ internal static class MirrorImport
             ? $"Imported blocks {start.Height + 1} to {blocks.Height} from {mirror.Path}."
             : $"The mirror ends at block {blocks.Height}, and the node is at block "
                 + $"{start.Height}. There is nothing to import.");
-        return blocks.Height;
+        if (blocks.Withheld == 0)
+        {
+            return blocks.Height;
+        }
+
+        TextLayout.WriteLine(
+            $"The log has {blocks.Withheld} more entries than this mirror, which was made without "
+            + "a token. It therefore does not count as an up-to-date copy.");
+        return null;
     }
 
     private static IEnumerable<PeerMessage.BlockAnswer> Batch(

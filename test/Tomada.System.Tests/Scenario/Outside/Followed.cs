@@ -22,9 +22,8 @@ internal static class Followed
 
         string mirror = Path.Combine(network.NewFolder(), "mirror");
         string receipts = Path.Combine(network.NewFolder(), "receipts");
-        string url = $"http://{network.C.Endpoints!["http"]}";
         Ended copied = await OutsideProcess.RunAsync(
-            stop, "audit", "mirror", url, "--out", mirror);
+            stop, ["audit", .. await network.C.MirrorCommandAsync(mirror, stop)]);
         Assert.True(copied.ExitCode == 0, copied.ToString());
         Ended followed = await OutsideProcess.RunAsync(
             stop, "audit", "follow", trip, "--mirror", mirror, "--out", receipts);

@@ -76,7 +76,7 @@ internal sealed partial class RecoverySteps(OutsideNetwork network, Cancellation
             seen => $"{seen["checkpoint"]}".Split('\n') is [_, var size, ..]
                 && size == $"{seen["treeSize"]}",
             $"a checkpoint of the whole log at {company.Id}");
-        return await AuditAsync("mirror", $"http://{company.Endpoints!["http"]}", "--out", folder);
+        return await AuditAsync(await company.MirrorCommandAsync(folder, stop));
     }
 
     [GeneratedRegex(@"\s+")]
