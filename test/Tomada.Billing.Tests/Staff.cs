@@ -34,7 +34,7 @@ internal sealed class Staff(SimulatedNetwork network)
         string? why = await BillAsync(id, session, null) is null
             ? null
             : await BillAsync(id, session, card);
-        if (why?.EndsWith("Write it off first", StringComparison.Ordinal) == true)
+        if (why?.Contains("Write it off first", StringComparison.Ordinal) == true)
         {
             await DecideAsync(Review.WriteOffAsync(id, null));
             await network.Time.PassAsync(30);

@@ -139,6 +139,10 @@ async function askToAccept(page: Page, charger: Charger, company: Company, partn
   await expect(held).toContainText('No company has authorized this session.');
   await glance(page, 'the sessions to review');
   await held.getByRole('link').click();
+  // A write-off is not final.
+  await button(page, 'Write off').click();
+  await confirm(page, 'Write off');
+  await expect(page.getByText('unless you bill it again')).toBeVisible();
   await button(page, 'Bill session').click();
   await page.getByLabel(/^Amount .+ optional\)/).fill('1,25');
   await page.getByLabel('Card ID').fill('04B1B2B3');

@@ -73,8 +73,9 @@ internal sealed class RequestWriter(
         BillingPolicy.FindCdr(state, session) is var (cdr, isLive)
         && (isLive || (cdr is null && session.Cdr is not null))
             ? new(
-                $"{session.Home} has a CDR for it. Write it off first",
-                $"{session.Home} tem um CDR desta sessão. Dê baixa nela primeiro.")
+                $"{session.Home} has a CDR for it. Write it off first, and then bill it again",
+                $"{session.Home} tem um CDR desta sessão. Cancele a cobrança e depois fature-a de "
+                + "novo.")
             : null;
 
     /// <summary>An own driver or a guest has no CDR on the ledger. They owe what the last progress
@@ -95,9 +96,10 @@ internal sealed class RequestWriter(
                 "its write-off is still being recorded. Try again in a moment",
                 "A baixa ainda está sendo registrada. Tente novamente em instantes."),
             _ => new(
-                "one of your drivers or a guest would pay for it too. Write it off first",
-                "Um motorista seu ou um cliente sem conta também pagaria a sessão. Dê baixa nela "
-                + "primeiro."),
+                "one of your drivers or a guest would pay for it too. Write it off first, and "
+                + "then bill it again",
+                "Um motorista seu ou um cliente sem conta também pagaria a sessão. Cancele a "
+                + "cobrança e depois fature-a de novo."),
         };
     }
 

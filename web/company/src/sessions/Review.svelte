@@ -17,8 +17,9 @@
     || (['charging', 'reporting'].includes(session.state) && !!session.review));
   const deadline = $derived(session.hold?.deadline ?? session.reportBy);
   const isChangeable = $derived(isHeld || ['billed', 'recorded'].includes(session.state));
+  const isWrittenOff = $derived(session.state === 'written-off');
   const hasActions = $derived(
-    (session.state === 'charging' && $may('operate')) || (isChangeable && $may('money')));
+    (session.state === 'charging' && $may('operate')) || ((isChangeable || isWrittenOff) && $may('money')));
 
   async function decide(action: 'stop' | 'write-off' | 'dismiss') {
     await control.post(`/cpo-sessions/{id}/${action}`, { note: note || null }, { id: session.id });
@@ -47,11 +48,12 @@
       <p>{$t('review.doubt')} <span lang="en">{visible(session.doubt)}</span></p>
     {/if}
     {#if session.note}<p>{$t('note', { note: visible(session.note) })}</p>{/if}
+    {#if isWrittenOff}<p>{$t('writeOff.done')}</p>{/if}
     <div class="actions">
       {#if session.state === 'charging'}
         <Action label={$t('stop')} meaning={$t('stop.means')} needs="operate" act={() => decide('stop')} />
       {/if}
-      {#if session.state === 'written-off' && session.review}
+      {#if isWrittenOff}
         <Bill {session} isHeld {done} />
       {/if}
       {#if isChangeable}

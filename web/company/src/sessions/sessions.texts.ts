@@ -284,8 +284,14 @@ export const t = texts({
   ],
   writeOff: ['Write off', 'Cancelar cobrança'],
   'writeOff.means': [
-    'Nobody pays for this session. If it has a CDR, that is credited in full.',
-    'Ninguém paga por esta sessão. Se houver um CDR, ele é estornado integralmente.',
+    'Nobody pays for this session. If it has a CDR, that is credited in full. To undo this or to '
+    + 'change the payer, bill the session again afterwards.',
+    'Ninguém paga por esta sessão. Se houver um CDR, ele é estornado integralmente. Para desfazer ou trocar '
+    + 'o pagador, fature a sessão de novo depois.',
+  ],
+  'writeOff.done': [
+    'Nobody pays for this session, unless you bill it again.',
+    'Ninguém paga por esta sessão, a menos que você a fature de novo.',
   ],
   dismiss: ['Mark as reviewed', 'Marcar como revisada'],
   'dismiss.means': [
