@@ -4,9 +4,10 @@ namespace Tomada.Api.Control;
 
 /// <summary>Where the node sends webhooks. No route returns the secret or the URL's path.</summary>
 /// <param name="Url">An HTTPS URL. HTTP is allowed only on loopback.</param>
-/// <param name="Secret">The signing secret: `whsec_` and 24 to 64 random bytes in base64.</param>
+/// <param name="Secret">The signing secret: `whsec_` and 24 to 64 random bytes in base64.
+/// Omit it to keep the stored one.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record WebhookRequest(string Url, string Secret);
+public sealed record WebhookRequest(string Url, string? Secret = null);
 
 /// <summary>How the node sends email. No route returns the password.</summary>
 /// <param name="Host">The SMTP server's name or IP address.</param>

@@ -112,6 +112,11 @@ internal static class ConnectionCommands
                     + "node's token.");
             }
 
+            if (parsed.GetValue(url) is null && file is not null)
+            {
+                RequireWritable(file);
+            }
+
             string? token = parsed.GetValue(url) is null ? null : ConnectionOptions.ReadToken(file);
             OcpiHandshakeAnswer added = await control.AddOcpiAsync(
                 new AddOcpiRequest(
@@ -224,6 +229,22 @@ internal static class ConnectionCommands
             return ExitCodes.Passed;
         });
         return command;
+    }
+
+    /// <summary>A connection must not be added if its token would be lost.</summary>
+    private static void RequireWritable(FileInfo tokenFile)
+    {
+        try
+        {
+            PrivateFiles.Create(tokenFile.FullName).Dispose();
+            File.Delete(tokenFile.FullName);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            throw UserException.Configuration(
+                $"Cannot write token A to {tokenFile}: {failure.Message} The connection was not "
+                + "added. Name another file.");
+        }
     }
 
     private static void Report(OcpiHandshakeAnswer result, FileInfo? tokenFile)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Problem, TraceEntry } from '../src/ocpi/api';
-import { changesOf, groupProblems, hasFailed } from '../src/ocpi/model';
+import { changedList, changesOf, groupProblems, hasFailed } from '../src/ocpi/model';
 
 const problem = (number: number, kind: string, group: string, more = {}): Problem => ({
   number, kind, group, connection: 'main', key: '', text: '', actions: [], aboutMoney: false,
@@ -24,6 +24,8 @@ test('price differences are grouped by tariff, and problems about money come fir
 test('only the changed settings are sent', () => {
   expect(changesOf({ publish: 'true', keeps: 'none' }, { publish: 'true', keeps: 'locked' }))
     .toEqual([{ name: 'keeps', value: 'locked' }]);
+  expect(changedList(['BR-AAA', 'BR-BBB'], 'BR-AAA, BR-BBB')).toBeUndefined();
+  expect(changedList(['https://a.example'], '')).toEqual([]);
 });
 
 test.each([[201, 1000, false], [200, 2001, true], [200, 0, true], [500, 1000, true], [0, 0, true]])(

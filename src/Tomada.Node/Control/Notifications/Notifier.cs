@@ -27,8 +27,10 @@ internal sealed class Notifier(NotificationSource node) : IDisposable
                 "Send notifications to a webhook."),
             async (WebhookRequest request, HttpContext context) =>
             {
-                StaffGuard.SetLogSubject(context, OriginOf(WebhookSender.Require(request)));
-                await self().Webhook.SetAsync(request);
+                WebhookRequest next =
+                    WebhookSender.Require(request, await self().Webhook.ReadAsync());
+                StaffGuard.SetLogSubject(context, OriginOf(next));
+                await self().Webhook.SetAsync(next);
                 return await self().DescribeAsync();
             });
         routes.Post(

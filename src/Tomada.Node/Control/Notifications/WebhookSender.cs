@@ -16,9 +16,9 @@ internal sealed class WebhookSender(TimeProvider clock)
 {
     private const string SecretPrefix = "whsec_";
 
-    /// <summary>Checks the settings. An error never repeats them, because both are secret.
-    /// </summary>
-    public static WebhookRequest Require(WebhookRequest settings)
+    /// <summary>Checks the settings, and adds the stored secret if they have none. An error never
+    /// repeats them, because both are secret.</summary>
+    public static WebhookRequest Require(WebhookRequest settings, WebhookRequest? stored = null)
     {
         if (settings.Url.Length > NotificationLimits.TextMax
             || !Uri.TryCreate(settings.Url, UriKind.Absolute, out Uri? url)
@@ -32,10 +32,11 @@ internal sealed class WebhookSender(TimeProvider clock)
                 + "aceito na própria máquina do nó.");
         }
 
-        return settings.Secret.StartsWith(SecretPrefix, StringComparison.Ordinal)
-            && Base64.IsValid(settings.Secret.AsSpan(SecretPrefix.Length), out int bytes)
+        string secret = settings.Secret ?? stored?.Secret ?? "";
+        return secret.StartsWith(SecretPrefix, StringComparison.Ordinal)
+            && Base64.IsValid(secret.AsSpan(SecretPrefix.Length), out int bytes)
             && bytes is >= 24 and <= 64
-            ? settings
+            ? settings with { Secret = secret }
             : throw ControlProblem.BadRequest(
                 $"Invalid secret. Use {SecretPrefix} and 24 to 64 random bytes in base64.",
                 $"O segredo é inválido. Use {SecretPrefix} e de 24 a 64 bytes em base64.");
@@ -56,7 +57,7 @@ internal sealed class WebhookSender(TimeProvider clock)
         request.Content = new StringContent(body, Encoding.UTF8, MediaTypeNames.Application.Json);
         request.Headers.Add("webhook-id", id);
         request.Headers.Add("webhook-timestamp", now);
-        request.Headers.Add("webhook-signature", Sign(to.Secret, id, now, body));
+        request.Headers.Add("webhook-signature", Sign(to.Secret!, id, now, body));
         using SocketErrorHandler guarded = new(OcpiClient.CreateHandler());
         using HttpMessageInvoker http = new(guarded, disposeHandler: false);
         try

@@ -245,6 +245,19 @@ public sealed class NotificationTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_new_webhook_url_keeps_the_secret()
+    {
+        const string Set = "POST /notifications/webhook";
+        await using StaffNode node = await StaffNode.StartAsync();
+        string onlyUrl = $$"""{"url":"{{Webhook.Url}}"}""";
+        await node.CallAsync(Set, onlyUrl, 400);
+        await node.CallAsync(Set, Json(Webhook with { Url = $"{Webhook.Url}/old" }));
+        await node.CallAsync(Set, onlyUrl);
+        await node.CallAsync($"{Set}/test", "{}");
+        Assert.True(Assert.Single(_received).IsSigned);
+    }
+
+    [Fact]
     public async Task Only_admins_see_the_settings_and_nobody_sees_the_secrets()
     {
         await using StaffNode node = await StaffNode.StartAsync();

@@ -5,7 +5,7 @@
   import { control, facts, named } from '../world';
   import { connectionLink, type Connection } from './api';
   import { t } from './forms.texts';
-  import { changesOf, listOf, settingsOf } from './model';
+  import { changedList, changesOf, listOf, settingsOf } from './model';
   import SettingField from './SettingField.svelte';
 
   const { connection, changed }: { connection: Connection; changed: () => void } = $props();
@@ -33,8 +33,8 @@
 
   async function save() {
     await control.post('/ocpi/connections/{name}/settings', {
-      parties: listOf(form.parties),
-      origins: listOf(form.origins),
+      parties: changedList(before.parties, form.parties),
+      origins: changedList(before.origins, form.origins),
       settings: changesOf(settingsOf(before), {
         ...settingsOf({ ...before, settings: form.settings }),
         'leave-out': form.leftOut.join(',') || 'none',

@@ -19,7 +19,10 @@
 
   function save() {
     const listen = form?.listen.trim() ?? '';
-    return control.post('/ocpi/listener', { listen: listen || undefined, publicUrl: form?.publicUrl });
+    // The shown URL can be a default, which must go on following the node's public URL.
+    return control.post('/ocpi/listener', {
+      listen: listen || undefined, publicUrl: form?.publicUrl === publicUrl ? undefined : form?.publicUrl,
+    });
   }
 
   function close() {

@@ -16,6 +16,10 @@ export const changesOf = (before: Settings, after: Settings): Connection['settin
 /** Splits a typed list at commas and spaces. */
 export const listOf = (text: string): string[] => text.split(/[\s,]+/).filter(Boolean);
 
+/** Returns a typed list only if it differs, so that a form does not undo a colleague's change. */
+export const changedList = (before: string[], text: string): string[] | undefined =>
+  (listOf(text).join() === before.join() ? undefined : listOf(text));
+
 export const isCpo = ({ roles }: Connection): boolean =>
   roles.some((role) => role.startsWith('CPO '));
 

@@ -18,6 +18,7 @@
     `whsec_${btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))))}`;
 
   let hook = $state({ url: '', secret: createSecret() });
+  let replacesSecret = $state(false);
   let mail = $state(
     { host: '', port: 587, security: 'STARTTLS', from: '', to: '', username: '', password: '' });
 
@@ -38,9 +39,12 @@
     settings.refresh();
   }
 
+  const hasNewSecret = $derived(replacesSecret || !settings.data?.webhook);
+
   async function saveWebhook() {
-    await control.post('/notifications/webhook', hook);
+    await control.post('/notifications/webhook', hasNewSecret ? hook : { url: hook.url });
     hook = { url: '', secret: createSecret() };
+    replacesSecret = false;
     settings.refresh();
   }
 
@@ -115,12 +119,17 @@
             <label class="field">
               <span>URL</span><input type="url" bind:value={hook.url} required placeholder="https://example.com/tomada" />
             </label>
-            <label class="field">
-              <span>{$t('secret')}</span>
-              <input bind:value={hook.secret} required autocomplete="off" spellcheck="false" />
-              <small>{$t('secret.hint')}</small>
-            </label>
-            <p><Copy value={hook.secret} what={$t('secret')} labeled /></p>
+            {#if webhook}
+              <label><input type="checkbox" bind:checked={replacesSecret} /> {$t('secret.replace')}</label>
+            {/if}
+            {#if hasNewSecret}
+              <label class="field">
+                <span>{$t('secret')}</span>
+                <input bind:value={hook.secret} required autocomplete="off" spellcheck="false" />
+                <small>{$t('secret.hint')}</small>
+              </label>
+              <p><Copy value={hook.secret} what={$t('secret')} labeled /></p>
+            {/if}
           </Action>
           {#if webhook}{@render actions('webhook')}{/if}
         </div>

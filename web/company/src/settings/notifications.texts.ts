@@ -48,6 +48,7 @@ export const t = texts({
     'O nó envia JSON para a sua URL, com assinatura no padrão Standard Webhooks.',
   ],
   secret: ['Signing secret', 'Segredo de assinatura'],
+  'secret.replace': ['Also replace the secret', 'Trocar também o segredo'],
   'secret.hint': [
     'Copy it to the receiver now, or paste the receiver’s own. It is not shown again.',
     'Copie-o agora para o sistema de destino ou cole o segredo dele. Ele não será exibido de novo.',
