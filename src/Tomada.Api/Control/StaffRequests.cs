@@ -4,8 +4,8 @@ namespace Tomada.Api.Control;
 
 /// <summary>A request to invite a person.</summary>
 /// <param name="Name">The account's name or email address.</param>
-/// <param name="Roles">Its roles. If omitted, a new account gets `look` and an existing one keeps
-/// its roles.</param>
+/// <param name="Roles">Roles to add. A new account also gets `look`, and an existing one keeps
+/// those that it has.</param>
 /// <param name="Reset">Whether to delete the account's passkeys, its link to the OpenID Connect
 /// provider and its sign-ins.</param>
 public sealed record InviteStaffRequest(string Name, string[]? Roles = null, bool? Reset = null);
@@ -22,7 +22,7 @@ public sealed record NameRequest(string Name);
 /// <summary>A request for a named API token.</summary>
 /// <param name="Name">The token's name.</param>
 /// <param name="Roles">Its roles. If omitted, it gets `look`.</param>
-/// <param name="Days">The days until it expires. If omitted, it never expires.</param>
+/// <param name="Days">The days until it expires. Default: 365.</param>
 public sealed record CreateApiTokenRequest(string Name, string[]? Roles = null, int? Days = null);
 
 /// <summary>The first step of a sign-in with a passkey or OpenID Connect.</summary>

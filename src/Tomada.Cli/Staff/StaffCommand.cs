@@ -39,7 +39,8 @@ internal static class StaffCommand
         """
         Replace the roles of an account.
 
-        The change also applies to the account's current sign-ins.
+        The change also applies to the account's current sign-ins. The last administrator cannot
+        lose that role.
 
         Example: tomada staff set-roles ana@aratu.example --role money --data aratu
         """;
@@ -49,6 +50,7 @@ internal static class StaffCommand
         Remove an account and end its sign-ins.
 
         Its entries stay in the audit log. API tokens and accounts that it created stay valid.
+        You cannot remove the last administrator.
 
         Example: tomada staff remove ana@aratu.example --data aratu
         """;
@@ -107,7 +109,7 @@ internal static class StaffCommand
     {
         Argument<string> name = StaffOptions.Name(AccountName);
         Option<string[]> roles =
-            StaffOptions.Roles("Default: look for a new account, and otherwise no change.");
+            StaffOptions.Roles("An existing account keeps its other roles. Default: look.");
         Option<bool> reset = new("--reset")
         {
             Description = "Delete the account's passkeys, its OpenID Connect link and its "

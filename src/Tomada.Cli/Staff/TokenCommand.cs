@@ -26,7 +26,7 @@ internal static class TokenCommand
 
         The node stores only a hash of the token, so it cannot show the token again.
 
-        Example: tomada token create billing --role money --days 365 --data aratu
+        Example: tomada token create billing --role money --data aratu
         """;
 
     private const string ListHelp =
@@ -65,7 +65,7 @@ internal static class TokenCommand
         Option<int?> days = new("--days")
         {
             Description = $"The days until the token expires, from 1 to {StaffLimits.TokenDaysMax}."
-                + " Default: it never expires.",
+                + $" Default: {StaffLimits.TokenDaysDefault}.",
         };
         return new Command("create", CreateHelp) { name, roles, days }.Calling(
             async (staff, parsed, stop) =>

@@ -111,6 +111,10 @@ export const t = texts({
     'Your node was restored. See what came back and what to compare',
     'Seu nó foi restaurado. Veja o que voltou e o que conferir',
   ],
+  'do.replaceToken': ['An API token expires soon. Replace it', 'Um token de API expira em breve. Substitua-o'],
+  'do.replaceExpiredToken': [
+    'An API token has expired. Replace or revoke it', 'Um token de API expirou. Substitua-o ou revogue-o',
+  ],
   'do.issueInvoices': ['Issue your invoices for {amount}', 'Emita suas faturas de {amount}'],
   'do.remindPartner': [
     'The roaming partner {company} is late with {amount}',

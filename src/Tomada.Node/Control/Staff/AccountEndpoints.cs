@@ -76,7 +76,7 @@ internal static class AccountEndpoints
             context,
             name + (wanted is { } set ? $" as {set.Text()}" : "") + (isReset ? " (reset)" : ""));
         (string code, StaffRole roles, DateTimeOffset until) =
-            await staff.Accounts.InviteAsync(name, wanted, isReset);
+            await staff.Accounts.InviteAsync(name, wanted ?? StaffRole.Look, isReset);
         return new LinkAnswer(
             $"{staff.Site.NamedPage(context)}#invitation={code}", roles.Names(), until);
     }
@@ -110,7 +110,8 @@ internal static class AccountEndpoints
 
         StaffGuard.SetLogSubject(context, $"{name} as {roles.Text()}");
         return staff.Tokens.CreateAsync(
-            name, roles, request.Days, StaffGuard.CallerOf(context).Actor);
+            name, roles, request.Days ?? StaffLimits.TokenDaysDefault,
+            StaffGuard.CallerOf(context).Actor);
     }
 
     /// <summary>Validates the name in a request, and records it in the audit log.</summary>

@@ -6,7 +6,8 @@ namespace Tomada.Node.Control.Staff;
 
 /// <summary>
 /// Signs in the users of an OpenID Connect provider. A user needs an account, and is linked to it
-/// at the first sign-in by an invitation or by a verified email address that equals its name.
+/// at the first sign-in: by an invitation's link, or while the invitation is valid, by a verified
+/// email address that equals the account's name.
 /// </summary>
 internal sealed class OidcSignIn(
     OidcProvider provider,
@@ -46,7 +47,7 @@ internal sealed class OidcSignIn(
             connection, AccountOf(connection, user, attempt.Invitation), "oidc", address));
     }
 
-    private static string LinkByEmail(SqliteConnection connection, OidcUser user)
+    private string LinkByEmail(SqliteConnection connection, OidcUser user)
     {
         if (user.VerifiedEmail is not { } email || !email.Contains('@', StringComparison.Ordinal))
         {
@@ -61,14 +62,18 @@ internal sealed class OidcSignIn(
         // provider. An address therefore opens only an account that nobody has used.
         string name = StaffTables.TryParseName(email) ?? "";
         if (connection.Execute(
-            "UPDATE accounts SET oidc_user = ?2 WHERE name = ?1 AND last_sign_in IS NULL",
-            name, user.Id) == 0)
+            """
+            UPDATE accounts SET oidc_user = ?2 WHERE name = ?1 AND last_sign_in IS NULL
+                AND EXISTS (SELECT 1 FROM codes WHERE account = ?1 AND until > ?3)
+            """,
+            name, user.Id, wall.NowMs()) == 0)
         {
             throw ControlProblem.Unauthorized(
-                $"'{ControlProblem.Shorten(email)}' has no account here, or its account is not "
-                + "linked to you. Ask your administrator for an invitation.",
-                $"{ControlProblem.Shorten(email)} não tem conta aqui, ou a conta não está "
-                + "vinculada a você. Peça um convite ao administrador.");
+                $"'{ControlProblem.Shorten(email)}' has no account here, its invitation has "
+                + "expired, or its account is not linked to you. Ask your administrator for an "
+                + "invitation.",
+                $"{ControlProblem.Shorten(email)} não tem conta aqui, o convite expirou ou a "
+                + "conta não está vinculada a você. Peça um convite ao administrador.");
         }
 
         // The unused invitation would let whoever finds it add a passkey.

@@ -13,20 +13,20 @@ internal sealed class StaffAccounts(StaffDatabase database, TimeProvider wall)
     /// <summary>The size of the random WebAuthn user handle.</summary>
     private const int HandleBytes = 32;
 
-    /// <summary>Creates the account if it is new, and replaces its open invitation.</summary>
+    /// <summary>Creates the account if it is new, adds the roles to it, and replaces its open
+    /// invitation.</summary>
     /// <exception cref="ControlProblemException">There are too many accounts.</exception>
     public Task<(string Code, StaffRole Roles, DateTimeOffset Until)> InviteAsync(
-        string name, StaffRole? roles, bool isReset) => database.WriteAsync(connection =>
+        string name, StaffRole roles, bool isReset) => database.WriteAsync(connection =>
     {
         (StaffRole granted, bool isConfirmed) = connection.Select(
             """
-            INSERT INTO accounts (name, roles, handle) VALUES (?1, coalesce(?2, ?3), ?4)
-            ON CONFLICT (name) DO UPDATE SET roles = coalesce(?2, roles)
+            INSERT INTO accounts (name, roles, handle) VALUES (?1, ?2, ?3)
+            ON CONFLICT (name) DO UPDATE SET roles = roles | ?2
             RETURNING roles, confirmed
             """,
             row => (row.RolesAt(0), row.GetBoolean(1)),
-            name, CardTables.OrNull((int?)roles), (int)StaffRole.Look,
-            RandomNumberGenerator.GetBytes(HandleBytes))[0];
+            name, (int)roles, RandomNumberGenerator.GetBytes(HandleBytes))[0];
         if (connection.Number("SELECT count(*) FROM accounts") > StaffLimits.AccountsMax)
         {
             throw ControlProblem.Unprocessable(
@@ -72,16 +72,26 @@ internal sealed class StaffAccounts(StaffDatabase database, TimeProvider wall)
         return account;
     }
 
-    /// <exception cref="ControlProblemException">There is no such account.</exception>
-    public Task SetRolesAsync(string name, StaffRole roles) => database.WriteAsync(
-        connection => RequireFound(
+    /// <exception cref="ControlProblemException">There is no such account, or it is the last
+    /// administrator and would lose that role.</exception>
+    public Task SetRolesAsync(string name, StaffRole roles) => database.WriteAsync(connection =>
+    {
+        if (!roles.HasFlag(StaffRole.Admin))
+        {
+            RequireNotLastAdmin(connection, name);
+        }
+
+        return RequireFound(
             connection.Execute("UPDATE accounts SET roles = ?2 WHERE name = ?1", name, (int)roles),
-            name));
+            name);
+    });
 
     /// <summary>Deletes an account with its passkeys, invitation and sign-ins.</summary>
-    /// <exception cref="ControlProblemException">There is no such account.</exception>
+    /// <exception cref="ControlProblemException">There is no such account, or it is the last
+    /// administrator.</exception>
     public Task RemoveAsync(string name) => database.WriteAsync(connection =>
     {
+        RequireNotLastAdmin(connection, name);
         DeleteCredentials(connection, name);
         return RequireFound(connection.Execute("DELETE FROM accounts WHERE name = ?1", name), name);
     });
@@ -99,6 +109,28 @@ internal sealed class StaffAccounts(StaffDatabase database, TimeProvider wall)
                 row.GetString(0), row.RolesAt(1).Names(), row.GetInt32(2), row.GetBoolean(3),
                 row.TimeOrNull(4), row.TimeOrNull(5), row.GetBoolean(6)),
             wall.NowMs()).ToArray());
+
+    /// <summary>Another administrator counts only while they have a way to sign in.</summary>
+    private void RequireNotLastAdmin(SqliteConnection connection, string name)
+    {
+        long last = connection.Number(
+            """
+            SELECT count(*) FROM accounts WHERE name = ?1 AND roles & ?2 AND NOT EXISTS (
+                SELECT 1 FROM accounts other WHERE other.name != ?1 AND other.roles & ?2 AND (
+                    other.oidc_user IS NOT NULL
+                    OR other.name IN (SELECT account FROM passkeys)
+                    OR other.name IN (SELECT account FROM codes WHERE until > ?3)))
+            """,
+            name, (int)StaffRole.Admin, wall.NowMs());
+        if (last > 0)
+        {
+            throw ControlProblem.Unprocessable(
+                $"{name} is the last administrator. First give that role to another person who "
+                + "can sign in, or invite one with it.",
+                $"{name} é a última conta com a permissão Administração. Antes, dê essa permissão "
+                + "a outra pessoa que consiga entrar, ou convide alguém com ela.");
+        }
+    }
 
     private static void DeleteCredentials(SqliteConnection connection, string name)
     {

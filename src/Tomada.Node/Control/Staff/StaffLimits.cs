@@ -15,8 +15,15 @@ public static class StaffLimits
     /// <summary>Characters in the name of an account or API token.</summary>
     public const int NameLengthMax = 100;
 
-    /// <summary>The longest validity that you can give an API token that expires.</summary>
+    /// <summary>The longest validity that you can give an API token.</summary>
     public const int TokenDaysMax = 3_650;
+
+    /// <summary>The validity of an API token for which you choose none.</summary>
+    public const int TokenDaysDefault = 365;
+
+    /// <summary>How long before and after its expiry an API token is a task for staff, but at most
+    /// a tenth of its validity.</summary>
+    public static readonly TimeSpan TokenNotice = TimeSpan.FromDays(30);
 
     /// <summary>Passkeys of one account. A further one is rejected.</summary>
     public const int PasskeysMax = 10;

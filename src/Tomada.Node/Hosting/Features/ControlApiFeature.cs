@@ -14,6 +14,7 @@ internal sealed class ControlApiFeature(
     DataDirectoryFeature directory,
     PeerNetwork peers,
     HealthReport health,
+    HealthSources checks,
     IServiceProvider services) : NodeFeature
 {
     public static IServiceCollection Register(IServiceCollection services) => services
@@ -27,7 +28,10 @@ internal sealed class ControlApiFeature(
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        services.GetRequiredService<StaffServices>().IsCurrentAsync = peers.Fence.IsCurrentAsync;
+        StaffServices staff = services.GetRequiredService<StaffServices>();
+        staff.IsCurrentAsync = peers.Fence.IsCurrentAsync;
+        await staff.Tokens.LoadAsync();
+        checks.Add(staff.Tokens.CheckHealth);
         IPEndPoint listen = settings.Config.Control.Listen;
         WebApplication server = Own(
             await ControlServer.StartAsync(settings.DataDirectory, services, cancellationToken));

@@ -8,6 +8,7 @@ using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Control.Staff;
 
 namespace Tomada.Node.Tests.Control;
 
@@ -68,6 +69,18 @@ public sealed class OidcSignInTests : IAsyncLifetime
         Assert.Equal(Ana, (string?)(await _node.CallAsync("GET /sign-in", token: null))["account"]);
         await _node.CallAsync("POST /staff/removed", $$"""{"name":"{{Ana}}"}""");
         await SignInAsync(401);
+    }
+
+    [Fact]
+    public async Task An_address_does_not_open_an_account_whose_invitation_has_expired()
+    {
+        await _node.InviteAsync(Ana);
+        _node.Wall.Advance(StaffLimits.InvitationLife);
+        await SignInAsync(401);
+        await _node.InviteAsync(Ana);
+        await SignInAsync(204);
+        _node.Wall.Advance(StaffLimits.InvitationLife);
+        await SignInAsync(204);
     }
 
     [Fact]

@@ -63,6 +63,51 @@ public sealed class StaffAccountTests : IAsyncLifetime
         await StartWithAsync(second, 401);
     }
 
+    [Theory]
+    [InlineData("", "look money admin")]
+    [InlineData(""","roles":["look"]""", "look money admin")]
+    [InlineData(""","roles":["operate"]""", "look operate money admin")]
+    public async Task Another_invitation_keeps_the_roles_and_passkeys(string more, string roles)
+    {
+        await _passkey.RegisterAsync(
+            await _node.InviteAsync("ana", ""","roles":["admin","money"]"""));
+        await _node.InviteAsync("Ana", more);
+        await _passkey.SignInAsync();
+        JsonNode ana = Assert.Single((await BrowseAsync("GET /staff")).AsArray())!;
+        Assert.Equal(roles, string.Join(' ', ana["roles"]!.AsArray().GetValues<string>()));
+    }
+
+    [Theory]
+    [InlineData("POST /staff/removed", Ana)]
+    [InlineData("POST /staff/roles", """{"name":"ana","roles":["money"]}""")]
+    public async Task The_last_administrator_keeps_that_role(string line, string body)
+    {
+        const string Admin = ""","roles":["admin"]""";
+        await _passkey.RegisterAsync(await _node.InviteAsync("ana", Admin));
+        await _node.InviteAsync("bia", Admin);
+        _node.Wall.Advance(StaffLimits.InvitationLife);
+        await _node.InviteAsync("caio");
+        await _passkey.SignInAsync();
+
+        // Neither an expired invitation nor another role replaces her.
+        await BrowseAsync(line, body, 422);
+        await _node.CallAsync(line, body, 422);
+        await BrowseAsync("POST /staff/roles", """{"name":"ana","roles":["admin","money"]}""");
+
+        await _node.InviteAsync("bia");
+        await BrowseAsync(line, body);
+    }
+
+    [Fact]
+    public async Task A_token_expires_after_a_year_by_default()
+    {
+        string token = (string)(await _node.CallAsync("POST /tokens", Ana))["secret"]!;
+        _node.Wall.Advance(TimeSpan.FromDays(364));
+        await _node.CallAsync("GET /status", null, 200, token);
+        _node.Wall.Advance(TimeSpan.FromDays(1));
+        await _node.CallAsync("GET /status", null, 401, token);
+    }
+
     [Fact]
     public async Task A_wrong_response_is_rejected()
     {

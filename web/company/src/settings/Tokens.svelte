@@ -42,7 +42,9 @@
               <p class="actions"><strong>{name}</strong><Roles {roles} isConfirmed={confirmed} /></p>
               <p class="small soft">
                 {$t('token.createdBy', { name: $actorName(createdBy) })}
-                {#if until}· {$t('expires', { time: $when(until, 'minute') })}{/if}
+                · {until
+                  ? $t(Date.parse(until) > Date.now() ? 'expires' : 'token.expired', { time: $when(until, 'minute') })
+                  : $t('token.lasting')}
               </p>
             </div>
             <Action

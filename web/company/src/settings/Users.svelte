@@ -20,7 +20,6 @@
     staff.refresh();
   }
 
-  /** Without roles, an existing account keeps its own. */
   async function invite(name: string, roles: string[], reset: boolean) {
     const { address } =
       await control.post('/staff/invitations', { name, roles, reset });
@@ -38,7 +37,7 @@
           label={$t('invite')}
           meaning={$t('invite.means')}
           nameLabel={$t('invite.name')}
-          create={(name, roles) => invite(name, ['look', ...roles], false)}
+          create={(name, roles) => invite(name, roles, false)}
         />
       </div>
       {#if invited}

@@ -65,8 +65,10 @@ export const t = texts({
 
   invite: ['Invite user', 'Convidar usuário'],
   'invite.means': [
-    'You get a link to send to this person. It works once.',
-    'Você recebe um link para enviar a esta pessoa. Ele funciona uma vez.',
+    'You get a link to send to this person. It works once. An existing user keeps their roles, and gains those '
+    + 'that you select.',
+    'Você recebe um link para enviar a esta pessoa. Ele funciona uma vez. Um usuário existente mantém suas '
+    + 'permissões e ganha as que você marcar.',
   ],
   'invite.name': ['Email address or user name', 'E-mail ou nome de usuário'],
   'invite.send': [
@@ -108,14 +110,16 @@ export const t = texts({
   'token.create': ['Create token', 'Criar token'],
   'token.name': ['Token name', 'Nome do token'],
   'token.means': [
-    'A program uses a token to call the control API until you revoke it.',
-    'Um programa usa o token para chamar a API de controle até você revogá-lo.',
+    'A program uses a token to call the control API for a year, or until you revoke it.',
+    'Um programa usa o token para chamar a API de controle por um ano, ou até você revogá-lo.',
   ],
   'token.copy': [
     'Copy the token {name} now. It is shown only once.',
     'Copie agora o token {name}. Ele é exibido só uma vez.',
   ],
   'token.createdBy': ['Created by: {name}', 'Criado por: {name}'],
+  'token.expired': ['Expired {time}', 'Expirou em {time}'],
+  'token.lasting': ['Never expires', 'Nunca expira'],
   'token.none': ['There are no API tokens.', 'Não há tokens de API.'],
   'token.revoke': ['Revoke', 'Revogar'],
   'token.revokeMeans': [
