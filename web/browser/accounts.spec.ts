@@ -28,6 +28,33 @@ async function signInAtProvider(page: Page, url: string, user: string): Promise<
   await button(page, 'Continue').click();
 }
 
+/** Returns the name of the file behind a link. */
+async function download(page: Page, name: string): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name }).click()]);
+  return file.suggestedFilename();
+}
+
+/** Without the role money, a month's file is only a draft. */
+async function closeMonths(page: Page, grantMoney: () => Promise<unknown>): Promise<void> {
+  const steps = { drivers: 'Export for billing', journal: 'Export the journal' };
+  const open = (step: string) => page.goto(new URL(`#/finance/${step}?month=2020-01`, page.url()).href);
+  for (const step of Object.keys(steps)) {
+    await open(step);
+    expect(await download(page, 'Download draft')).toMatch(/-2020-01-draft\.csv$/);
+    await expect(button(page, 'Close month')).toHaveCount(0);
+  }
+
+  await grantMoney();
+  await page.reload();
+  for (const [step, label] of Object.entries(steps)) {
+    await open(step);
+    await expect(page.getByText('This month is not closed')).toBeVisible();
+    await glance(page, `a month that is not closed (${step})`);
+    await act(page, 'Close month', () => expect(page.getByRole('dialog')).toContainText('January 2020'));
+    expect(await download(page, label)).toMatch(/-2020-01\.csv$/);
+  }
+}
+
 const accountTest = test.extend<{ site: Awaited<ReturnType<typeof startSite>> }>({
   // eslint-disable-next-line no-empty-pattern
   site: async ({}, use) => {
@@ -148,7 +175,17 @@ accountTest('staff sign in by passkey and OpenID Connect, and each change has a 
       expect.stringMatching(/^staff:ana\S+ revokeSignIns [0-9a-f]{8} 200$/),
       `staff:${ana} setStaffRoles ${ana} as look, govern, admin 200`,
     ]);
+
+  // Another invitation keeps her roles, and as the last administrator she cannot remove herself.
+  await act(page, 'Invite user', () => page.getByLabel('Email address or user name').fill(ana));
+  await expect(page.getByText(`${site.url}/company#invitation=`)).toBeVisible();
+  await page.getByRole('listitem').filter({ hasText: ana }).getByRole('button', { name: 'Remove' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click();
+  await expect(page.getByRole('dialog')).toContainText('is the last administrator');
+  await page.keyboard.press('Escape');
+  await closeMonths(page, () => site.run('staff', 'set-roles', ana, '--role', 'admin', '--role', 'money'));
+
   // The browser reports each 401, and each request while the node restarts.
-  const expected = /401 \(Unauthorized\)|503 \(Service|net::ERR_(CONNECTION|EMPTY)/;
+  const expected = /401 \(Unauthorized\)|422 \(Unproc|503 \(Service|net::ERR_(CONNECTION|EMPTY)/;
   expect(complaints.splice(0).filter((each) => !expected.test(each))).toEqual([]);
 });

@@ -168,7 +168,7 @@ async function exportJournal(page: Page, month: string): Promise<void> {
   await open(page, '#/finance/journal');
   await page.getByRole('combobox', { name: /^Month/ }).selectOption({ label: month });
   await expect(page.getByText('Sales to roaming partners').locator('..')).toContainText('R$2.76');
-  const lines = (await download(page.getByRole('link', { name: 'Export the journal' }))).split('\r\n');
+  const lines = (await download(page.getByRole('link', { name: 'Download draft' }))).split('\r\n');
   for (const { party, net, tax, total } of emsps) {
     const sale = lines.find((line) => line.includes(`,SALE,PARTNERS,${party},`));
     expect(sale).toContain(`-P-${party.toUpperCase()}-BRL,20,false,${net},${tax},${total},BRL`);

@@ -142,17 +142,27 @@ public sealed class ControlClient : IDisposable
 
     /// <summary>Gets the lines of a month's bills as CSV.</summary>
     public Task<byte[]> DriverBillFileAsync(
-        string month, bool isRestored, CancellationToken stop) => GetBytesAsync(
+        string month, bool isRestored, bool allowsDraft, CancellationToken stop) => GetBytesAsync(
         $"driver-bills/file?month={Uri.EscapeDataString(month)}"
-        + (isRestored ? "&restored=true" : ""), stop);
+        + (isRestored ? "&restored=true" : "") + (allowsDraft ? "&draft=true" : ""), stop);
+
+    public Task<DriverBillsAnswer> CloseDriverBillsAsync(
+        CloseDriverBillsRequest request, CancellationToken stop) =>
+        PostAsync<DriverBillsAnswer>("driver-bills/closed", Json(request), stop);
 
     /// <summary>Gets the sums of the journal; by default of the last month.</summary>
     public Task<JournalAnswer> JournalAsync(string? month, CancellationToken stop) =>
         GetAsync<JournalAnswer>($"journal?month={Uri.EscapeDataString(month ?? "")}", stop);
 
     /// <summary>Gets the lines of a month's journal as CSV for a spreadsheet.</summary>
-    public Task<byte[]> JournalFileAsync(string month, CancellationToken stop) =>
-        GetBytesAsync($"journal/file?bom=true&month={Uri.EscapeDataString(month)}", stop);
+    public Task<byte[]> JournalFileAsync(string month, bool allowsDraft, CancellationToken stop) =>
+        GetBytesAsync(
+            $"journal/file?bom=true&month={Uri.EscapeDataString(month)}"
+            + (allowsDraft ? "&draft=true" : ""), stop);
+
+    public Task<JournalAnswer> CloseJournalAsync(
+        CloseJournalRequest request, CancellationToken stop) =>
+        PostAsync<JournalAnswer>("journal/closed", Json(request), stop);
 
     /// <summary>Gets a page of a period's claims for an export, newest first.</summary>
     public Task<StatementPageAnswer> StatementAsync(

@@ -14,6 +14,11 @@ namespace Tomada.Api.Control;
 /// <param name="Members">Sales to other members.</param>
 /// <param name="Purchases">Purchases from other members.</param>
 /// <param name="Payments">Payments from members and roaming partners, less those to them.</param>
+/// <param name="Closed">True if staff have closed it, so that it gets no more lines.</param>
 public sealed record JournalAnswer(
     string Month, string TimeZone, bool Ended, bool Complete, Money[] Drivers, Money[] Partners,
-    Money[] Members, Money[] Purchases, Money[] Payments);
+    Money[] Members, Money[] Purchases, Money[] Payments, bool Closed = false);
+
+/// <summary>Closes a month of the journal, and all before it.</summary>
+/// <param name="Month">A month that has ended, such as 2026-12.</param>
+public sealed record CloseJournalRequest(string Month);

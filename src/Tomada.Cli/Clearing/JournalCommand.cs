@@ -13,19 +13,16 @@ internal static class JournalCommand
         """
         Show or export a month's sales, purchases and payments.
 
-        The file has every line with its invoice number and its tax by rate. Once you have exported
-        a month that has ended, it gets no more lines.
+        The file has every line with its invoice number and its tax by rate. Closing a month also
+        closes all before it.
 
-        Example: tomada company journal --data aratu --month 2026-12 --csv journal.csv
+        Example: tomada company journal --data aratu --month 2026-12 --close --csv journal.csv
         """;
 
     private static readonly Option<DirectoryInfo> s_data = Options.Data();
-
-    private static readonly Option<string?> s_month = new("--month")
-    {
-        HelpName = "month",
-        Description = "A month such as 2026-12. Default: the last one that has ended.",
-    };
+    private static readonly Option<string?> s_month = MonthOptions.Month();
+    private static readonly Option<bool> s_close = MonthOptions.Close();
+    private static readonly Option<bool> s_draft = MonthOptions.Draft();
 
     private static readonly Option<string?> s_csv = new("--csv")
     {
@@ -35,7 +32,7 @@ internal static class JournalCommand
 
     public static Command Create()
     {
-        Command command = new("journal", Help) { s_data, s_month, s_csv };
+        Command command = new("journal", Help) { s_data, s_month, s_close, s_csv, s_draft };
         command.SetAction(RunAsync);
         return command;
     }
@@ -44,9 +41,15 @@ internal static class JournalCommand
     {
         using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
         JournalAnswer sums = await control.JournalAsync(parsed.GetValue(s_month), stop);
+        if (parsed.GetValue(s_close))
+        {
+            sums = await control.CloseJournalAsync(new(sums.Month), stop);
+        }
+
         if (parsed.GetValue(s_csv) is { } file)
         {
-            byte[] lines = await control.JournalFileAsync(sums.Month, stop);
+            byte[] lines =
+                await control.JournalFileAsync(sums.Month, parsed.GetValue(s_draft), stop);
             if (file == "-")
             {
                 await using Stream output = Console.OpenStandardOutput();
@@ -67,9 +70,9 @@ internal static class JournalCommand
         Show("Sales to members", sums.Members);
         Show("Purchases from members", sums.Purchases);
         Show("Payments received, less sent", sums.Payments);
-        if (!sums.Ended)
+        if (!sums.Closed)
         {
-            Console.WriteLine("This month has not ended, so it can get more lines.");
+            Console.WriteLine("This month is not closed, so it can get more lines.");
         }
 
         if (!sums.Complete)

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Tomada.Api.Control;
+using Tomada.Cli.Clearing;
 using Tomada.Common;
 
 namespace Tomada.Cli.Sessions;
@@ -12,18 +13,15 @@ internal static class DriverBillsCommand
         Print what your drivers owe for a month, as CSV.
 
         Each line is a charge or a correction that was booked in that month, with its net amount
-        and tax. A month that has ended never changes, so bill each month once.
+        and tax. Bill only from a closed month, because its lines never change.
 
-        Example: tomada session export --data aratu --month 2026-12
+        Example: tomada session export --data aratu --month 2026-12 --close
         """;
 
     private static readonly Option<DirectoryInfo> s_data = Options.Data();
-
-    private static readonly Option<string?> s_month = new("--month")
-    {
-        HelpName = "month",
-        Description = "A month such as 2026-12. Default: the last one that has ended.",
-    };
+    private static readonly Option<string?> s_month = MonthOptions.Month();
+    private static readonly Option<bool> s_close = MonthOptions.Close();
+    private static readonly Option<bool> s_draft = MonthOptions.Draft();
 
     private static readonly Option<bool> s_restored = new("--restored")
     {
@@ -32,7 +30,7 @@ internal static class DriverBillsCommand
 
     public static Command Create()
     {
-        Command command = new("export", Help) { s_data, s_month, s_restored };
+        Command command = new("export", Help) { s_data, s_month, s_close, s_draft, s_restored };
         command.SetAction(RunAsync);
         return command;
     }
@@ -41,14 +39,20 @@ internal static class DriverBillsCommand
     {
         using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
         DriverBillsAnswer bills = await control.DriverBillsAsync(parsed.GetValue(s_month), stop);
-        byte[] file =
-            await control.DriverBillFileAsync(bills.Month, parsed.GetValue(s_restored), stop);
+        bool isRestored = parsed.GetValue(s_restored);
+        if (parsed.GetValue(s_close))
+        {
+            bills = await control.CloseDriverBillsAsync(new(bills.Month, isRestored), stop);
+        }
+
+        byte[] file = await control.DriverBillFileAsync(
+            bills.Month, isRestored, parsed.GetValue(s_draft), stop);
         await using Stream output = Console.OpenStandardOutput();
         await output.WriteAsync(file, stop);
-        if (!bills.Ended)
+        if (!bills.Exported)
         {
             await Console.Error.WriteLineAsync(
-                $"{bills.Month} has not ended, so it can get more lines.");
+                $"This is a draft. {bills.Month} is not closed, so it can get more lines.");
         }
 
         if (bills.Unpriced > 0)

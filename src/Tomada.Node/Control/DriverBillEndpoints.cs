@@ -12,8 +12,7 @@ namespace Tomada.Node.Control;
 /// <summary>The routes from which a company bills its drivers.</summary>
 internal sealed class DriverBillEndpoints(DriverBills bills, LedgerClient ledger)
 {
-    public static ControlParameter Month { get; } = new(
-        "month", typeof(string), "A month such as `2026-12`. Default: the last that has ended.");
+    private const string Route = "/driver-bills";
 
     private static readonly ControlParameter s_restored = new(
         "restored", typeof(bool),
@@ -22,39 +21,60 @@ internal sealed class DriverBillEndpoints(DriverBills bills, LedgerClient ledger
     public static void Map(ControlRoutes routes, Func<DriverBillEndpoints> self)
     {
         routes.Get(
-            new("/driver-bills", "getDriverBills", StaffRole.Look,
-                "Add up what was booked for this company's drivers in a month.", Month),
+            new(Route, "getDriverBills", StaffRole.Look,
+                "Add up what was booked for this company's drivers in a month.", MonthFiles.Month),
             context => self().SumAsync(context));
+        routes.Post(
+            new($"{Route}/closed", "closeDriverBills", StaffRole.Money,
+                "Close a month of the drivers' bills. Its lines then never change."),
+            (CloseDriverBillsRequest request, HttpContext context) =>
+                self().CloseAsync(request, context));
         routes.Map(
             HttpMethods.Get,
-            new("/driver-bills/file", "getDriverBillFile", StaffRole.Look,
-                "Download those charges and corrections as CSV. A past month never changes.",
-                Month, s_restored, CsvDownload.Bom),
+            new($"{Route}/file", "getDriverBillFile", StaffRole.Look,
+                "Download a month's charges and corrections as CSV.",
+                MonthFiles.Month, MonthFiles.Draft, s_restored, CsvDownload.Bom),
             new ControlBodies(null, typeof(string), MediaTypeNames.Text.Csv),
             context => self().SendFileAsync(context));
     }
 
     private BillMonth MonthOf(HttpContext context) =>
-        Month.Parse(context, BillMonth.Parse, "a month such as 2026-12")
-        ?? bills.Current.Plus(-1);
+        MonthFiles.MonthOf(context, bills.Current, BillMonth.Parse);
 
     private Task<DriverBillsAnswer> SumAsync(HttpContext context) =>
         bills.SumAsync(MonthOf(context), context.RequestAborted);
 
-    private async Task SendFileAsync(HttpContext context)
+    private async Task<DriverBillsAnswer> CloseAsync(
+        CloseDriverBillsRequest request, HttpContext context)
     {
-        BillMonth month = MonthOf(context);
-        if (bills.MayRepeat(month) && !s_restored.Flag(context))
+        BillMonth month = MonthFiles.MonthToClose(request.Month, context);
+        await BookAsync(month, request.Restored == true, context.RequestAborted);
+        return await bills.CloseAsync(month, context.RequestAborted)
+            ? await bills.SumAsync(month, context.RequestAborted)
+            : throw MonthFiles.NotEnded(month);
+    }
+
+    /// <summary>Books the changes that wait, and rejects a month that may repeat billed lines.
+    /// </summary>
+    private async Task BookAsync(BillMonth month, bool acceptsRepeats, CancellationToken ct)
+    {
+        await bills.BookAsync(ct);
+        if (!acceptsRepeats && bills.MayRepeat(month))
         {
             throw ControlProblem.Unprocessable(
                 $"This node was restored or lost data, so the file of {month} can repeat lines "
-                + "that you have billed. Get it with --restored or 'restored=true', and compare "
-                + "their IDs.",
+                + "that you have billed. Add --restored or 'restored=true', and compare their IDs.",
                 "Este nó foi restaurado, e o arquivo pode repetir lançamentos já cobrados.");
         }
+    }
 
-        bool isFinal = await bills.CloseAsync(month, context.RequestAborted);
-        string name = $"{ledger.Self}-driver-bills-{month}{(isFinal ? "" : "-draft")}.csv";
+    private async Task SendFileAsync(HttpContext context)
+    {
+        BillMonth month = MonthOf(context);
+        await BookAsync(month, s_restored.Flag(context), context.RequestAborted);
+        string draft =
+            MonthFiles.MarkDraft(context, Route, month, bills.Current, bills.IsClosed(month));
+        string name = $"{ledger.Self}-driver-bills-{month}{draft}.csv";
         await CsvDownload.BeginAsync(context, name, BillCsv.Header);
         foreach (JournalLine[] lines in bills.List(month).Chunk(JournalLimits.PageSize))
         {

@@ -3,6 +3,7 @@ using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Node.Agreements;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
@@ -17,19 +18,26 @@ internal sealed class JournalEndpoints(
     Bookkeeper keeper, SessionRecords records, HistoryReader histories, LedgerClient ledger,
     AgreementStore agreements, NodeStore store)
 {
+    private const string Route = "/journal";
+
     private readonly JournalMonths _months = new(HandlerLedger.Of(ledger), keeper);
 
     public static void Map(ControlRoutes routes, Func<JournalEndpoints> self)
     {
         routes.Get(
-            new("/journal", "getJournal", StaffRole.Look,
-                "Add up a month's sales, purchases and payments.", DriverBillEndpoints.Month),
+            new(Route, "getJournal", StaffRole.Look,
+                "Add up a month's sales, purchases and payments.", MonthFiles.Month),
             context => self().SumAsync(context));
+        routes.Post(
+            new($"{Route}/closed", "closeJournal", StaffRole.Money,
+                "Close a month of the journal, and all before it. They then get no more lines."),
+            (CloseJournalRequest request, HttpContext context) =>
+                self().CloseAsync(request, context));
         routes.Map(
             HttpMethods.Get,
-            new("/journal/file", "getJournalFile", StaffRole.Look,
-                "Download those lines as CSV. A past month then gets no more lines.",
-                DriverBillEndpoints.Month, CsvDownload.Bom),
+            new($"{Route}/file", "getJournalFile", StaffRole.Look,
+                "Download a month's lines as CSV.",
+                MonthFiles.Month, MonthFiles.Draft, CsvDownload.Bom),
             new ControlBodies(null, typeof(string), MediaTypeNames.Text.Csv),
             context => self().SendFileAsync(context));
     }
@@ -45,8 +53,7 @@ internal sealed class JournalEndpoints(
             : throw new FormatException($"The month {text} is too far in the future.");
 
     private BillMonth MonthOf(HttpContext context) =>
-        DriverBillEndpoints.Month.Parse(context, ParseMonth, "a month such as 2026-12")
-        ?? _months.Current.Plus(-1);
+        MonthFiles.MonthOf(context, _months.Current, ParseMonth);
 
     private async Task<JournalAnswer> SumAsync(HttpContext context)
     {
@@ -55,11 +62,32 @@ internal sealed class JournalEndpoints(
         return await _months.SumAsync(month, IsComplete(sources, month), context.RequestAborted);
     }
 
+    private async Task<JournalAnswer> CloseAsync(CloseJournalRequest request, HttpContext context)
+    {
+        BillMonth month = MonthFiles.MonthToClose(request.Month, context);
+        CancellationToken ct = context.RequestAborted;
+        SessionSources sources = await histories.ReadAsync(records.In, ct);
+        if (!sources.IsComplete && !_months.IsClosed(month))
+        {
+            throw ControlProblem.Unprocessable(
+                $"Cannot close {month}, because this node lacks a part of the history, which may "
+                + "have lines of that month. Wait until it has the history, or export a draft.",
+                $"Não é possível fechar {month}, pois este nó não tem parte do histórico. Aguarde "
+                + "até que ele o receba ou baixe um rascunho.");
+        }
+
+        return await _months.CloseAsync(month, ct)
+            ? await _months.SumAsync(month, IsComplete(sources, month), ct)
+            : throw MonthFiles.NotEnded(month);
+    }
+
     private async Task SendFileAsync(HttpContext context)
     {
         (BillMonth month, CancellationToken ct) = (MonthOf(context), context.RequestAborted);
+        string draft =
+            MonthFiles.MarkDraft(context, Route, month, _months.Current, _months.IsClosed(month));
         SessionSources sources = await histories.ReadAsync(records.In, ct);
-        string draft = await _months.CloseAsync(month, sources.IsComplete, ct) ? "" : "-draft";
+        await keeper.CatchUpAsync(ct);
         string gaps = IsComplete(sources, month) ? "" : "-incomplete";
         JournalCsv csv = new(
             records.In(histories.Current), new(new InvoiceArchive(store.DataDirectory)),

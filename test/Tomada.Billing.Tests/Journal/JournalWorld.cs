@@ -169,7 +169,7 @@ internal sealed class JournalWorld : IAsyncDisposable
         CompanyId company, BillMonth month)
     {
         JournalMonths months = MonthsOf(company);
-        await months.CloseAsync(month, hasHistory: true, Stop);
+        await months.CloseAsync(month, Stop);
         JournalCsv csv = new(
             SourcesOf(company), new(new InvoiceArchive(Network.NodeOf(company).Folder)), []);
         string[] names = JournalCsv.Header.TrimEnd().Split(',');

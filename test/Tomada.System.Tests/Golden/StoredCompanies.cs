@@ -63,15 +63,17 @@ internal sealed class StoredCompanies : IAsyncDisposable
     /// <summary>Waits only until they run, because a restored node lacks a quorum.</summary>
     public async Task StartAsync(params Company[] companies)
     {
+        MoveToOwnHost(companies);
+        Array.ForEach(companies, each => each.Launch());
+        await Task.WhenAll(companies.Select(each => each.RunningAsync(Stop)));
+    }
+
+    /// <summary>Prepares their data directories for a start.</summary>
+    public void MoveToOwnHost(params Company[] companies)
+    {
         MoveToOwnHost(Path.Combine(Cpo.Data, "ocpp", "listen"));
         MoveToOwnHost(Path.Combine(Cpo.Data, "ocpp", "gateway.json"));
-        foreach (Company company in companies)
-        {
-            MoveConnections(company);
-            company.Launch();
-        }
-
-        await Task.WhenAll(companies.Select(each => each.RunningAsync(Stop)));
+        Array.ForEach(companies, MoveConnections);
     }
 
     /// <summary>Replaces the CPO's data directory with its backup. A release stored either

@@ -3072,6 +3072,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/journal/closed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Close a month of the journal, and all before it. They then get no more lines.
+         * @description Role: `money`.
+         */
+        post: operations["closeJournal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/journal/file": {
         parameters: {
             query?: never;
@@ -3080,7 +3100,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Download those lines as CSV. A past month then gets no more lines.
+         * Download a month's lines as CSV.
          * @description Role: `look`.
          */
         get: operations["getJournalFile"];
@@ -3112,6 +3132,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/driver-bills/closed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Close a month of the drivers' bills. Its lines then never change.
+         * @description Role: `money`.
+         */
+        post: operations["closeDriverBills"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/driver-bills/file": {
         parameters: {
             query?: never;
@@ -3120,7 +3160,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Download those charges and corrections as CSV. A past month never changes.
+         * Download a month's charges and corrections as CSV.
          * @description Role: `look`.
          */
         get: operations["getDriverBillFile"];
@@ -4786,6 +4826,18 @@ export interface components {
              */
             days?: number;
         };
+        /** @description Closes a month of the drivers' bills. */
+        CloseDriverBillsRequest: {
+            /** @description A month that has ended, such as 2026-12. */
+            month: string;
+            /** @description Required while `mayRepeat` is true. It confirms that you check for billed lines. */
+            restored?: boolean;
+        };
+        /** @description Closes a month of the journal, and all before it. */
+        CloseJournalRequest: {
+            /** @description A month that has ended, such as 2026-12. */
+            month: string;
+        };
         /** @description Closes the current month early. Later sessions belong to the next one. */
         CloseOutsideMonthRequest: {
             /**
@@ -4981,7 +5033,7 @@ export interface components {
             roles?: string[];
             /**
              * Format: int32
-             * @description The days until it expires. If omitted, it never expires.
+             * @description The days until it expires. Default: 365.
              */
             days?: number;
         };
@@ -5089,9 +5141,9 @@ export interface components {
             month: string;
             /** @description The time zone in which months end. */
             timeZone: string;
-            /** @description True if the month has ended, so that its lines are final. */
+            /** @description True if the month has ended, so that staff can close it. */
             ended: boolean;
-            /** @description True if its file was downloaded after its end. */
+            /** @description True if staff have closed it, so that its file is final. */
             exported: boolean;
             /** @description The sums for each currency. */
             totals: components["schemas"]["BillTotal"][];
@@ -5750,7 +5802,7 @@ export interface components {
         InviteStaffRequest: {
             /** @description The account's name or email address. */
             name: string;
-            /** @description Its roles. If omitted, a new account gets `look` and an existing one keeps its roles. */
+            /** @description Roles to add. A new account also gets `look`, and an existing one keeps those that it has. */
             roles?: string[];
             /** @description Whether to delete the account's passkeys, its link to the OpenID Connect provider and its sign-ins. */
             reset?: boolean;
@@ -5876,6 +5928,11 @@ export interface components {
             purchases: components["schemas"]["Money"][];
             /** @description Payments from members and roaming partners, less those to them. */
             payments: components["schemas"]["Money"][];
+            /**
+             * @description True if staff have closed it, so that it gets no more lines.
+             * @default false
+             */
+            closed: boolean;
         };
         /** @description The eMSP accepts a CDR, so that its amount can be netted. */
         LedgerAcceptCdr: {
@@ -9638,8 +9695,8 @@ export interface components {
         WebhookRequest: {
             /** @description An HTTPS URL. HTTP is allowed only on loopback. */
             url: string;
-            /** @description The signing secret: `whsec_` and 24 to 64 random bytes in base64. */
-            secret: string;
+            /** @description The signing secret: `whsec_` and 24 to 64 random bytes in base64. Omit it to keep the stored one. */
+            secret?: string;
         };
         /** @description A time range that includes its start and excludes its end. */
         Window: {
@@ -14063,11 +14120,39 @@ export interface operations {
             "5XX": components["responses"]["Problem"];
         };
     };
+    closeJournal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CloseJournalRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Journal"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
     getJournalFile: {
         parameters: {
             query?: {
                 /** @description A month such as `2026-12`. Default: the last that has ended. */
                 month?: string;
+                /** @description Required for a month that has ended but is not closed. Its lines can still change. */
+                draft?: boolean;
                 /** @description If true, begin with a byte order mark, so that Excel reads accents. */
                 bom?: boolean;
             };
@@ -14115,11 +14200,39 @@ export interface operations {
             "5XX": components["responses"]["Problem"];
         };
     };
+    closeDriverBills: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CloseDriverBillsRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DriverBills"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
     getDriverBillFile: {
         parameters: {
             query?: {
                 /** @description A month such as `2026-12`. Default: the last that has ended. */
                 month?: string;
+                /** @description Required for a month that has ended but is not closed. Its lines can still change. */
+                draft?: boolean;
                 /** @description Required while `mayRepeat` is true. It confirms that you check for billed lines. */
                 restored?: boolean;
                 /** @description If true, begin with a byte order mark, so that Excel reads accents. */

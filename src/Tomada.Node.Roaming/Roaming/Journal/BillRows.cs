@@ -101,7 +101,7 @@ internal sealed class BillRows(SqliteConnection connection)
             charge).Where(each => each.Currency == currency).Sum(each => each.Amount),
         currency);
 
-    /// <summary>Lists the months that were exported after their end, the oldest first.</summary>
+    /// <summary>Lists the months that staff have closed, the oldest first.</summary>
     public List<string> ListExported() =>
         connection.Select("SELECT month FROM bill_exports ORDER BY month", row => row.GetString(0));
 

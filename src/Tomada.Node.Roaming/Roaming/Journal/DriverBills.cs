@@ -21,23 +21,25 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper, long?
     public Task CloseOutsideAsync(BillMonth month, CancellationToken ct) =>
         keeper.CloseOutsideAsync(month, ct);
 
-    /// <summary>Prepares a month's export. Returns true if it has ended, and gets no more lines.
-    /// </summary>
+    public bool IsClosed(BillMonth month) =>
+        _store.Read(rows => rows.ListExported()).Contains($"{month}");
+
+    /// <summary>Makes a month's lines final. Returns false if it has not ended.</summary>
     public async Task<bool> CloseAsync(BillMonth month, CancellationToken ct)
     {
         bool hasEnded = month.First < Current.First;
         await keeper.BookMarksAsync(ct);
-        if (hasEnded && !IsExported(month))
+        if (hasEnded && !IsClosed(month))
         {
             await _store.WriteAsync(rows => rows.AddExported($"{month}"), ct);
         }
 
-        return IsExported(month);
+        return IsClosed(month);
     }
 
     /// <summary>
     /// Returns whether a month can have lines that staff have billed already. A restored node books
-    /// the changes that it lost again, and does not know which files were downloaded. A new member
+    /// the changes that it lost again, and does not know which months were closed. A new member
     /// also starts with an empty directory, but has no earlier sessions.
     /// </summary>
     public bool MayRepeat(BillMonth month)
@@ -46,7 +48,7 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper, long?
         return lostBeforeMs is { } lostMs
             && state.MayPrecede(state.Genesis.Draft.Time, lostMs)
             && month.First <= BillMonth.Of(state, state.Clock.ToLedger(new(lostMs))).First
-            && !IsExported(month)
+            && !IsClosed(month)
             && List(month).Any(each => state.MayPrecede(each.Item.StartedAt, lostMs));
     }
 
@@ -84,10 +86,7 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper, long?
         int unpriced = _store.Read(rows => rows.ListWaiting())
             .Count(each => BillMonth.Of(state, each.Since!.Value) == month);
         return new DriverBillsAnswer(
-            $"{month}", BillMonth.ZoneOf(state), month.First < Current.First, IsExported(month),
+            $"{month}", BillMonth.ZoneOf(state), month.First < Current.First, IsClosed(month),
             [.. sums.Values], unpriced, MayRepeat(month));
     }
-
-    private bool IsExported(BillMonth month) =>
-        _store.Read(rows => rows.ListExported()).Contains($"{month}");
 }

@@ -17,25 +17,28 @@ internal sealed class JournalMonths(HandlerLedger ledger, Bookkeeper keeper)
         return keeper.Store.Read(rows => new JournalAnswer(
             $"{month}", BillMonth.ZoneOf(ledger.State()), month.First < Current.First,
             isBooked && hasHistory, Sum(rows, SumKind.Drivers), Sum(rows, SumKind.Partners),
-            Sum(rows, SumKind.Members), Sum(rows, SumKind.Purchases), Sum(rows, SumKind.Payments)));
+            Sum(rows, SumKind.Members), Sum(rows, SumKind.Purchases), Sum(rows, SumKind.Payments),
+            month.First < rows.Journal.FirstOpenDay));
 
         Money[] Sum(BillRows rows, SumKind kind) => JournalSum.Amounts(
             rows.Journal.Sum(kind, month.First.DayNumber, month.Plus(1).First.DayNumber));
     }
 
-    /// <summary>Prepares a month's export, and returns whether it has ended. It then gets no more
-    /// lines, unless the history that is still missing may bring some.</summary>
-    public async Task<bool> CloseAsync(BillMonth month, bool hasHistory, CancellationToken ct)
+    public bool IsClosed(BillMonth month) =>
+        keeper.Store.Read(rows => month.First < rows.Journal.FirstOpenDay);
+
+    /// <summary>Makes the lines of a month, and of all before it, final. Returns false if it has
+    /// not ended.</summary>
+    public async Task<bool> CloseAsync(BillMonth month, CancellationToken ct)
     {
         bool hasEnded = month.First < Current.First;
         await keeper.CatchUpAsync(ct);
-        bool isOpen = keeper.Store.Read(rows => rows.Journal.FirstOpenDay <= month.First);
-        if (hasEnded && hasHistory && isOpen)
+        if (hasEnded && !IsClosed(month))
         {
             await keeper.Store.WriteEachAsync([month], (rows, x) => rows.Journal.Close(x), ct);
         }
 
-        return hasEnded;
+        return IsClosed(month);
     }
 
     /// <summary>Reads a month's lines by day, and then in the order of booking.</summary>

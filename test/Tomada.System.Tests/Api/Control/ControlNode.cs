@@ -23,6 +23,9 @@ internal sealed class ControlNode : IAsyncDisposable
 
     public string DataDirectory => _node.Data;
 
+    /// <summary>The name of the file in the latest response, if it had one.</summary>
+    public string? FileName { get; private set; }
+
     /// <summary>The operations of the document that no request has used.</summary>
     public IEnumerable<string> NotCalled =>
         from path in _document.GetProperty("paths").EnumerateObject()
@@ -69,6 +72,7 @@ internal sealed class ControlNode : IAsyncDisposable
         using HttpResponseMessage response = await _http.SendAsync(request, Stop);
         string text = await response.Content.ReadAsStringAsync(Stop);
         Assert.True((int)response.StatusCode == status, $"{line}: {response.StatusCode} {text}");
+        FileName = response.Content.Headers.ContentDisposition?.FileName;
 
         JsonElement operation = OperationOf(words[0], target.Split('?')[0]);
         _called.Add(operation.GetProperty("operationId").GetString()!);

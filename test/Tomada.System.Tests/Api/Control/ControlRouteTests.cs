@@ -277,7 +277,9 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("GET /driver-bills/file?month=9999-12");
         await _node.CallAsync("GET /journal");
         await _node.CallAsync("GET /journal?month=9999-12", null, 400);
-        await _node.CallAsync("GET /journal/file?month=2026-01");
+        await _node.CallAsync("POST /driver-bills/closed", """{"month":"2020-01"}""");
+        await _node.CallAsync("POST /journal/closed", """{"month":"2020-01"}""");
+        await _node.CallAsync("GET /journal/file?month=2020-01");
         await _node.CallAsync("GET /driver-bills/file?month=2026-13", null, 400);
         await _node.CallAsync("POST /plans/assigned", """{"plan":null,"isDefault":true}""");
         await _node.CallAsync("POST /prices/samples", "{}", 400);

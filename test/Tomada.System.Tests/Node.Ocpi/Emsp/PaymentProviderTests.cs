@@ -365,8 +365,9 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     private async Task WaitForBillAsync(string amounts) => await Eventually.UntilAsync(async () =>
     {
         string last = JsonNode.Parse(await ControlAsync("driver-bills")).Text("month")!;
-        string files = await ControlAsync("driver-bills/file")
-            + await ControlAsync($"driver-bills/file?month={BillMonth.Parse(last).Plus(1)}");
+        string files = await ControlAsync("driver-bills/file?draft=true")
+            + await ControlAsync(
+                $"driver-bills/file?draft=true&month={BillMonth.Parse(last).Plus(1)}");
         return files.Contains(amounts, StringComparison.Ordinal);
     });
 

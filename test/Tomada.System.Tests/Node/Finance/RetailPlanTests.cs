@@ -316,7 +316,7 @@ public sealed class RetailPlanTests : IAsyncDisposable
         LegId fee = _cpo.Ledger.State.Of(Tables.BrokenLegs).Keys.Single();
         await SubmitAsync(_network, _cpo, new CreditCdr(fee, new Money(780, Currency.Brl)));
         await _network.SettleAsync();
-        string file = await ControlAsync("driver-bills/file")
+        string file = await ControlAsync("driver-bills/file?draft=true")
             + await ControlAsync($"driver-bills/file?month={bills.Current}");
         Assert.Contains(",0,-5.00,-0.85,-5.85,BRL", file, StringComparison.Ordinal);
         Assert.Equal(

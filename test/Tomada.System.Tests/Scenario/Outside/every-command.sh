@@ -140,7 +140,9 @@ charge() {
   trip=$(found '"trip":"\K[0-9a-f]{64}')
   ok 'kWh' tomada car tap br-aaa/posto-1-1 04A2B3C4D5E680 --cables cables "${a[@]}"
   soon '2 CDRs' tomada company cdrs "${a[@]}"
-  soon 'Sales to members' tomada company journal "${a[@]}" --csv journal.csv
+  soon 'Sales to members' tomada company journal "${a[@]}" --draft --csv journal.csv
+  rejected 'is not closed' tomada company journal "${a[@]}" --month 2020-01 --csv journal.csv
+  ok 'Wrote' tomada company journal "${a[@]}" --month 2020-01 --close --csv journal.csv
   vote --clock-factor 1
   rejected 'code' tomada car plug br-aaa/posto-1-1 0123456789ABCDEFGHJK --cables cables "${a[@]}"
   ok 'http' tomada car link car/car-1 "${b[@]}"
@@ -156,7 +158,9 @@ sessions() {
   session=$(found '"(id|session)": ?"\K[0-9a-f][^"]+')
   ok 'posto-1-1' tomada session show "$session" "${a[@]}"
   ok 'ana' tomada session drivers --csv "${b[@]}"
-  ok 'id,corrects,bookedAt' tomada session export "${b[@]}"
+  rejected 'is not closed' tomada session export "${b[@]}"
+  ok 'id,corrects,bookedAt' tomada session export --draft "${b[@]}"
+  ok 'id,corrects,bookedAt' tomada session export --close "${b[@]}"
   ok 'Would bill' tomada session bill "$session" --energy-wh 1000 --dry-run "${a[@]}"
   ok 'Would bill 0.01 ' tomada session bill "$session" --owed 0.01 --dry-run "${a[@]}"
   ok 'No session needs review' tomada session write-off --cause no-payer --yes "${a[@]}"
@@ -351,6 +355,7 @@ ocpp() {
 
 ocpi() {
   ok 'http' tomada ocpi listen "${c[@]}"
+  rejected 'Cannot write' tomada ocpi add main --party BR-CCC --token-file no/such "${c[@]}"
   ok 'http' tomada ocpi add main --party BR-CCC --token-file token-a "${c[@]}"
   start backend tomada ocpi simulate --party BR-CCC --token-file token-a \
     --url "$(found 'http://\S+versions')"

@@ -1,26 +1,41 @@
 <script lang="ts">
   // What the company's drivers owe for a month, and the file for its billing system.
-  import Download from '@lucide/svelte/icons/download';
   import { resource } from '../../../shared/resource.svelte';
   import { address } from '../../../shared/router';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import { urlOf } from '../routes';
   import { cash, control } from '../world';
   import { t } from './bills.texts';
+  import MonthFile from './MonthFile.svelte';
   import MonthSelect from './MonthSelect.svelte';
+
+  const { changed }: { changed: () => void } = $props();
 
   const chosen = $derived($address.query.get('month') ?? undefined);
   const bills = resource((signal) => control.get('/driver-bills', signal, { month: chosen }));
+
+  async function close(month: string, restored: boolean) {
+    await control.post('/driver-bills/closed', { month, restored });
+    bills.refresh();
+    changed();
+  }
 </script>
 
 <Loaded from={bills}>
-  {#snippet children({ month, timeZone, ended, totals, unpriced, mayRepeat })}
+  {#snippet children({ month, timeZone, ended, exported, totals, unpriced, mayRepeat })}
     <div class="card stack">
       <div class="fields spread">
         <MonthSelect {month} {timeZone} />
-        <a class="button" href={urlOf('/driver-bills/file', { month, restored: mayRepeat, bom: true })} download>
-          <Download aria-hidden="true" />{$t('export')}
-        </a>
+        <MonthFile
+          {month}
+          hasEnded={ended}
+          isClosed={exported}
+          href={urlOf('/driver-bills/file', { month, draft: !exported, restored: mayRepeat, bom: true })}
+          label={$t('export')}
+          meaning="close.bills"
+          warning={mayRepeat && $t('restored')}
+          close={() => close(month, mayRepeat)}
+        />
       </div>
       {#each totals as { lines, net, tax, total } (total.currency)}
         <p class="row spread">
@@ -31,7 +46,7 @@
         <p class="soft">{$t('none')}</p>
       {/each}
       {#if mayRepeat}<p class="note bad">{$t('restored')}</p>{/if}
-      {#if !ended}<p class="note">{$t('draft')}</p>{/if}
+      {#if !exported}<p class="note">{$t(ended ? 'notClosed' : 'draft')}</p>{/if}
       {#if unpriced > 0}
         <p class="note"><a href="#/sessions?range=90&direction=drivers">{$t('unpriced', { n: unpriced })}</a></p>
       {/if}

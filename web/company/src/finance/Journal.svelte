@@ -1,12 +1,12 @@
 <script lang="ts">
   // A month's sales, purchases and payments, and the file for the bookkeeper.
-  import Download from '@lucide/svelte/icons/download';
   import { resource } from '../../../shared/resource.svelte';
   import { address } from '../../../shared/router';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import { urlOf } from '../routes';
   import { cash, control } from '../world';
   import { t } from './bills.texts';
+  import MonthFile from './MonthFile.svelte';
   import MonthSelect from './MonthSelect.svelte';
 
   const accounts = ['drivers', 'partners', 'members', 'purchases', 'payments'] as const;
@@ -19,9 +19,16 @@
     <div class="card stack">
       <div class="fields spread">
         <MonthSelect month={sums.month} timeZone={sums.timeZone} />
-        <a class="button" href={urlOf('/journal/file', { month: sums.month, bom: true })} download>
-          <Download aria-hidden="true" />{$t('journal.export')}
-        </a>
+        <MonthFile
+          month={sums.month}
+          hasEnded={sums.ended}
+          isClosed={sums.closed === true}
+          href={urlOf('/journal/file', { month: sums.month, draft: !sums.closed, bom: true })}
+          label={$t('journal.export')}
+          meaning="close.journal"
+          warning={!sums.complete && $t('journal.incomplete')}
+          close={() => control.post('/journal/closed', { month: sums.month }).then(journal.refresh)}
+        />
       </div>
       {#each accounts as account (account)}
         <p class="row spread">
@@ -29,7 +36,7 @@
           <strong>{sums[account].length > 0 ? sums[account].map((each) => $cash(each)).join(' + ') : '—'}</strong>
         </p>
       {/each}
-      {#if !sums.ended}<p class="note">{$t('draft')}</p>{/if}
+      {#if !sums.closed}<p class="note">{$t(sums.ended ? 'notClosed' : 'draft')}</p>{/if}
       {#if !sums.complete}<p class="note">{$t('journal.incomplete')}</p>{/if}
     </div>
   {/snippet}

@@ -88,7 +88,7 @@
           <p class="soft">{$t(`step.${step}.hint`)}</p>
           {#if step === 'balances'}<Balances {accounts} {rebates} {self} />
           {:else if step === 'invoices'}<Invoices {accounts} {months} {unissued} changed={invoices.refresh} />
-          {:else if step === 'drivers'}<DriverBills />
+          {:else if step === 'drivers'}<DriverBills changed={bills.refresh} />
           {:else if step === 'journal'}<Journal />
           {:else if step === 'pay' || step === 'bank'}<Bank {step} />
           {:else if step === 'payments'}

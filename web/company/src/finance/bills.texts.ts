@@ -11,6 +11,22 @@ export const t = texts({
     'This month has not ended, so it can get more lines.',
     'Este mês ainda não terminou e pode receber mais lançamentos.',
   ],
+  'draft.export': ['Download draft', 'Baixar rascunho'],
+  notClosed: [
+    'This month is not closed, so its file is a draft. Staff with the Finance role can close it.',
+    'Este mês não está fechado, então o arquivo é um rascunho. Quem tem a permissão Financeiro pode fechá-lo.',
+  ],
+  close: ['Close month', 'Fechar mês'],
+  'close.bills': [
+    'The drivers’ bills of {month} become final, and you can export them for billing. Later charges and '
+    + 'corrections go into a later month. You cannot undo this.',
+    'As cobranças dos motoristas de {month} se tornam definitivas, e você poderá exportá-las. Novas cobranças e '
+    + 'correções entram em um mês posterior. Não é possível desfazer.',
+  ],
+  'close.journal': [
+    'The journal of {month} and of all earlier months gets no more lines. You cannot undo this.',
+    'O livro diário de {month} e dos meses anteriores não recebe mais lançamentos. Não é possível desfazer.',
+  ],
   restored: [
     'This node was restored, so the file can repeat lines that you have billed. Compare their IDs.',
     'Este nó foi restaurado, e o arquivo pode repetir lançamentos já cobrados. Compare os identificadores.',

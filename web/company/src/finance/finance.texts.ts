@@ -54,17 +54,18 @@ export const t = texts({
   ],
   'step.drivers': ['Bill your drivers', 'Cobrar seus motoristas'],
   'step.drivers.hint': [
-    'Bill each month once, after its end. A late charge or a refund appears in the month in which it arrives.',
-    'Cobre cada mês uma única vez, depois que ele terminar. Cobranças atrasadas e estornos entram no mês em que chegam.',
+    'Close each month after its end, and bill it once. A late charge or refund appears in the month of its arrival.',
+    'Feche cada mês depois que ele terminar e cobre-o uma única vez. Cobranças atrasadas e estornos entram no mês '
+    + 'em que chegam.',
   ],
   'step.done': ['Completed', 'Concluída'],
   'step.open': ['{n} to do', '{n|# pendente|# pendentes}'],
   'step.journal': ['Send the journal to your bookkeeper', 'Enviar o livro diário à contabilidade'],
   'step.journal.hint': [
     'One file has all sales, purchases, credits and payments of a month, with invoice numbers and tax by rate. '
-    + 'Once you have exported a month that has ended, it gets no more lines. The sums below include tax.',
+    + 'Once you have closed a month, it gets no more lines. The sums below include tax.',
     'Um só arquivo traz todas as vendas, compras, estornos e pagamentos do mês, com os números das faturas e os '
-    + 'impostos por alíquota. Depois de exportado, um mês encerrado não recebe mais lançamentos. '
+    + 'impostos por alíquota. Depois de fechado, o mês não recebe mais lançamentos. '
     + 'Os totais abaixo incluem impostos.',
   ],
   'step.next': ['Next step', 'Próxima etapa'],

@@ -15,6 +15,8 @@ export const t = texts({
   'action.adjustCharge': ['Credit an old charge', 'Estornar cobrança antiga'],
   'action.setOutsideParties': ['Change a roaming partner’s eMSPs', 'Alterar eMSPs de parceiro de roaming'],
   'action.closeOutsideMonth': ['Close the roaming partners’ month', 'Fechar o mês dos parceiros de roaming'],
+  'action.closeDriverBills': ['Close the drivers’ bills of a month', 'Fechar as cobranças de motoristas do mês'],
+  'action.closeJournal': ['Close the journal of a month', 'Fechar o livro diário do mês'],
   'action.settleOutsidePayment': [
     'Record a roaming partner’s payment',
     'Registrar pagamento de parceiro de roaming',

@@ -66,9 +66,12 @@ internal sealed class Auditor(Market market, Member? defaulter)
         return text;
     }
 
-    private async Task<IEnumerable<string[]>> ReadBillsAsync(Member company, DateOnly month) =>
-        (await DownloadAsync(company, $"driver-bills/file?month={month:yyyy-MM}"))
+    private async Task<IEnumerable<string[]>> ReadBillsAsync(Member company, DateOnly month)
+    {
+        await company.CallAsync("driver-bills/closed", $$"""{"month":"{{month:yyyy-MM}}"}""");
+        return (await DownloadAsync(company, $"driver-bills/file?month={month:yyyy-MM}"))
             .Trim().Split("\r\n").Skip(1).Select(line => line.Split(','));
+    }
 
     private async Task<JsonArray> FilePeriodAsync(Member company, int period)
     {
