@@ -16,6 +16,10 @@ public class ContractTests
     private const string NewCard = "components schemas AddCardRequest required";
     private const string Places = "paths /v1/places get";
 
+    /// <summary>Only clients send this field, so every released request is still valid.</summary>
+    private const string OptionalSecret = "/paths//control/v1/notifications/webhook/post"
+        + "/requestBody/content/application/json/schema/required lost \"secret\"";
+
     /// <summary>The file names of the messages that a node sends start with these words.</summary>
     private static readonly string[] s_toDevices = ["reply-", "command-", "event-", "node."];
 
@@ -126,7 +130,10 @@ public class ContractTests
     {
         Assert.True(File.Exists(today), $"{today} was released and is missing");
         string[] breaks =
-            [.. Breaks(released, Read(today)).Where(each => !IsOptionalStopLeg(released, each))];
+        [
+            .. Breaks(released, Read(today))
+                .Where(each => !IsOptionalStopLeg(released, each) && each != OptionalSecret),
+        ];
         Assert.True(
             breaks.Length == 0,
             $"{today} breaks the released contract:\n{string.Join('\n', breaks.Take(20))}");
