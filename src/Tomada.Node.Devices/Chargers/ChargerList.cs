@@ -128,6 +128,8 @@ public static class ChargerList
         "local list" => "Did not store the whole local list. Some cards do not work offline.",
         "LocalAuthListEnabled" or "Enabled" or "LocalAuthorizeOffline" =>
             "Did not switch its local list on. Cards may not work offline.",
+        "AllowOfflineTxForUnknownId" or "OfflineTxForUnknownIdEnabled" =>
+            $"Did not accept {what}. Unknown cards may charge for free while it is offline.",
         "LocalPreAuthorize" =>
             $"Did not accept {what}. A blocked card may charge until the gateway stops it.",
         _ => $"Did not accept {what}. Charging and billing do not depend on it.",

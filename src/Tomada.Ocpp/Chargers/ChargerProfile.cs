@@ -8,7 +8,7 @@ namespace Tomada.Ocpp;
 internal sealed class ChargerProfile(ChargerParts parts)
 {
     /// <summary>Raise it when the gateway's settings change, so that they are sent again.</summary>
-    private const int SettingsRevision = 3;
+    private const int SettingsRevision = 4;
     private const int TextLengthMax = 200;
     private const int ShownDigitsMax = 4;
 

@@ -142,7 +142,7 @@ internal sealed class ChargerSetup
         }
 
         CallEnd end = await TryValuesAsync(setting).ConfigureAwait(false);
-        if (end.IsAccepted)
+        if (end.IsAccepted || (setting.IsOptionalFeature && IsUnsupported(end)))
         {
             Profile.Can(setting.Name);
 

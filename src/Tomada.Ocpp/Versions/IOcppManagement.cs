@@ -13,6 +13,9 @@ internal sealed record WantedSetting(string Key, params string[] Values)
     /// <summary>The name in events and in <see cref="ChargerSeen.Cannot"/>.</summary>
     public string Name => Key[(Key.LastIndexOf('.') + 1)..];
 
+    /// <summary>Whether it switches off a feature that a station without the key lacks.</summary>
+    public bool IsOptionalFeature { get; init; }
+
     /// <summary>A station rejects the whole list if it lacks one measurand in it.</summary>
     public static WantedSetting Periodic(string key) => new(
         key,

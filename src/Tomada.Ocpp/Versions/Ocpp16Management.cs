@@ -17,6 +17,7 @@ internal sealed class Ocpp16Management : IOcppManagement
         new("StopTransactionOnInvalidId", "true"),
         new("AuthorizeRemoteTxRequests", "false"),
         new("LocalPreAuthorize", "false"),
+        new("AllowOfflineTxForUnknownId", "false") { IsOptionalFeature = true },
         WantedSetting.PlugInTime("ConnectionTimeOut"),
         new("WebSocketPingInterval", "30"),
     ];

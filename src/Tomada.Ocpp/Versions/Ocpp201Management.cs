@@ -27,6 +27,7 @@ internal sealed partial class Ocpp201Management : IOcppManagement
         new("TxCtrlr.TxStopPoint", "EVConnected"),
         WantedSetting.PlugInTime("TxCtrlr.EVConnectionTimeOut"),
         new("AuthCtrlr.LocalPreAuthorize", "false"),
+        new("AuthCtrlr.OfflineTxForUnknownIdEnabled", "false") { IsOptionalFeature = true },
         new("TxCtrlr.StopTxOnInvalidId", "true"),
     ];
 

@@ -70,6 +70,37 @@ public class SetupTests
                 && each.Contains($"\"{Energy}\"", StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [InlineData("ocpp1.6", "AllowOfflineTxForUnknownId", "Accepted", false)]
+    [InlineData("ocpp1.6", "AllowOfflineTxForUnknownId", "NotSupported", false)]
+    [InlineData("ocpp1.6", "AllowOfflineTxForUnknownId", "Rejected", true)]
+    [InlineData("ocpp2.0.1", "OfflineTxForUnknownIdEnabled", "Accepted", false)]
+    public async Task Offline_starts_for_unknown_cards_are_switched_off(
+        string version, string key, string status, bool isNoted)
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(patience: Quick);
+        ConcurrentQueue<string> sent = [];
+        await using SpokenCharger charger =
+            await SpokenCharger.ConnectAsync(world, version, (_, payload) =>
+            {
+                string text = payload.ToJsonString();
+                if (!text.Contains($"\"{key}\"", StringComparison.Ordinal))
+                {
+                    return Status("Accepted");
+                }
+
+                sent.Enqueue(text);
+                return Status(status);
+            });
+        await charger.BootAsync();
+        await charger.ShowAsync("Available");
+
+        ChargerSeen? seen = await Eventually.UntilAsync(
+            () => ChargerSeen.Read(world.ChargerFolder), each => each?.SetUpFor?.Length > 0);
+        Assert.Contains("\"false\"", sent.First(), StringComparison.Ordinal);
+        Assert.Equal(isNoted, seen!.Cannot.Contains(key));
+    }
+
     [Fact]
     public async Task A_setting_is_retried_and_an_idle_station_is_reset_to_apply_it()
     {
