@@ -37,7 +37,8 @@ internal static class Databases
             Marker = VersionMarker.StrictParts,
 
             // On macOS, only fullfsync also flushes the disk's own cache.
-            WriterSettings = "PRAGMA fullfsync = ON;",
+            WriterSettings = Erases + "PRAGMA fullfsync = ON;",
+            HoldsDrivers = true,
             UndoesInMemory = true,
             DescribeNewer = (part, version) =>
                 $"The database schema '{part.Name}' has version {version}, but this version of "
@@ -49,6 +50,7 @@ internal static class Databases
         new("drivers.db", FailurePolicy.Stop, BackupClass.Essential, ShippingOrder: 3)
         {
             WriterSettings = Erases,
+            HoldsDrivers = true,
             ReaderSettings = SmallCache,
         };
 
@@ -57,6 +59,7 @@ internal static class Databases
         {
             HasPageChecksums = true,
             WriterSettings = Erases + ShrinksLog + "PRAGMA cache_size = -16384;",
+            HoldsDrivers = true,
         };
 
     public static DatabaseSpec Staff { get; } =
@@ -64,6 +67,7 @@ internal static class Databases
         {
             HasPageChecksums = true,
             WriterSettings = Erases,
+            HoldsDrivers = true,
         };
 
     public static DatabaseSpec Bank { get; } =

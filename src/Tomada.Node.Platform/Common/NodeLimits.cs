@@ -215,4 +215,11 @@ public static class NodeLimits
     /// <summary>Ledger time after a snapshot in which the next one waits for one log entry per
     /// state record.</summary>
     public static TimeSpan SnapshotPause { get; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>Attempts to empty a write-ahead log after an erasure. It then reports the file.
+    /// </summary>
+    public const int PurgeAttemptsMax = 100;
+
+    /// <summary>The pause between those attempts.</summary>
+    public const int PurgePauseMs = 50;
 }

@@ -9,6 +9,7 @@ namespace Tomada.Node.Sqlite;
 /// <summary>
 /// A layer between SQLite and the operating system (a VFS) that keeps a checksum in the last bytes
 /// of each page, if the file reserves them. A page that does not match reads as malformed.
+/// It also clears the <see cref="UnusedSpace"/> of each page that it writes.
 /// </summary>
 /// <remarks>
 /// The checksum exists only in the database file. In memory and in the write-ahead log it is zero,
@@ -20,7 +21,7 @@ internal static unsafe class ChecksumVfs
     public const int ChecksumBytes = sizeof(ulong);
 
     private const string Library = "e_sqlite3";
-    private const int HeaderBytes = 100;
+    private const int HeaderBytes = UnusedSpace.HeaderBytes;
     private const int ReservedBytesOffset = 20;
     private const int PageBytesMin = 512;
     private const int OpenMainDatabase = 0x100;
@@ -94,6 +95,11 @@ internal static unsafe class ChecksumVfs
     {
         Methods* system = LayerOf(file)->System;
         Span<byte> page = new(bytes, length);
+        if (offset > 0 && length >= PageBytesMin)
+        {
+            ClearGap(file, page);
+        }
+
         if (!IsCheckedPage(file, page, offset))
         {
             return system->Write(file, bytes, length, offset);
@@ -103,6 +109,18 @@ internal static unsafe class ChecksumVfs
         int result = system->Write(file, bytes, length, offset);
         page[^ChecksumBytes..].Clear();
         return result;
+    }
+
+    private static void ClearGap(Methods** file, Span<byte> page)
+    {
+        Span<byte> gap = UnusedSpace.GapOf(page);
+        byte* header = stackalloc byte[HeaderBytes];
+        if (gap.ContainsAnyExcept((byte)0)
+            && LayerOf(file)->System->Read(file, header, HeaderBytes, 0) == raw.SQLITE_OK
+            && UnusedSpace.IsTreePage(page[0], new ReadOnlySpan<byte>(header, HeaderBytes)))
+        {
+            gap.Clear();
+        }
     }
 
     /// <summary>SQLite would otherwise read long values without the rest of their pages.</summary>

@@ -185,7 +185,11 @@ public sealed class Database : IDisposable
         RequireWritable();
         try
         {
-            return _writer.Number("PRAGMA wal_checkpoint(TRUNCATE)") == 0;
+            bool isEmpty = _writer.Number("PRAGMA wal_checkpoint(TRUNCATE)") == 0;
+
+            // The cached pages still have their gaps, which the next write would log again.
+            _writer.RunScript("PRAGMA shrink_memory");
+            return isEmpty;
         }
         catch (SqliteException)
         {
@@ -193,6 +197,28 @@ public sealed class Database : IDisposable
             return false;
         }
     }
+
+    /// <summary>Removes the last copies of deleted rows from the disk. It waits for readers of an
+    /// older snapshot, and other writes continue meanwhile.</summary>
+    /// <returns>Null on success, or else why copies remain and what to do.</returns>
+    public Task<string?> PurgeAsync() => RunLongAsync<string?>(() =>
+    {
+        for (int attempt = 1; !Checkpoint(); attempt++)
+        {
+            if (attempt == NodeLimits.PurgeAttemptsMax)
+            {
+                return $"{_spec.FileName} is being read, for example by a backup. Wait until that "
+                    + "has ended.";
+            }
+
+            Thread.Sleep(NodeLimits.PurgePauseMs);
+        }
+
+        return Read(UnusedSpace.IsClear)
+            ? null
+            : $"{_spec.FileName} is from an earlier version, and could not be rewritten. Free "
+                + "three times its size on the disk, and restart the node.";
+    });
 
     /// <summary>Closes the file. Writes that are still queued fail.</summary>
     public void Dispose()

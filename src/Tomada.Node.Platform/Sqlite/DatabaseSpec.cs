@@ -66,6 +66,10 @@ public sealed record DatabaseSpec(
     /// <summary>Whether its pages have checksums (<see cref="ChecksumVfs"/>).</summary>
     public bool HasPageChecksums { get; init; }
 
+    /// <summary>Whether it names drivers, so that its <see cref="UnusedSpace"/> must be clear.
+    /// </summary>
+    public bool HoldsDrivers { get; init; }
+
     /// <summary>Whether its folder receives the temporary files of the whole process.</summary>
     public bool HoldsTemporaryFiles { get; init; } = true;
 

@@ -30,7 +30,13 @@ internal static class SqliteFiles
                 throw Malformed(why);
             }
 
+            bool isNew = db.Number("SELECT count(*) FROM sqlite_schema") == 0;
             Migrations.Run(db, spec);
+            if (spec.HoldsDrivers)
+            {
+                UnusedSpace.ClearOnce(db, path, isNew);
+            }
+
             if (spec.UndoesInMemory)
             {
                 db.RunScript("PRAGMA temp_store = MEMORY");

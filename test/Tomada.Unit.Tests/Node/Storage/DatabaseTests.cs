@@ -249,8 +249,9 @@ public sealed class DatabaseTests : IDisposable
                 .Order(StringComparer.Ordinal),
             database.Read(db => db.Select(
                 "SELECT 'PRAGMA user_version = ' || user_version FROM pragma_user_version "
-                + "UNION ALL SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL",
-                row => row.GetString(0) + ";\n")).Order(StringComparer.Ordinal));
+                + "UNION ALL SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL AND name <> ?1",
+                row => row.GetString(0) + ";\n", UnusedSpace.Mark))
+                .Order(StringComparer.Ordinal));
     }
 
     [Fact]

@@ -1,0 +1,126 @@
+using System.Buffers.Binary;
+using System.Text;
+using System.Text.RegularExpressions;
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Tests.Storage;
+
+/// <summary>No byte of a deleted row stays in a file that names drivers.</summary>
+[Collection(nameof(DatabaseTests))]
+public sealed class UnusedSpaceTests : IDisposable
+{
+    private const string Probe =
+        "CREATE TABLE probe (name TEXT PRIMARY KEY, bytes BLOB) WITHOUT ROWID;";
+
+    private readonly TempDirectory _folder = new();
+    private readonly Random _random = new(1);
+
+    public static TheoryData<string> Files => ["node.db", "drivers.db", "cards.db", "staff.db"];
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [MemberData(nameof(Files))]
+    public async Task A_deleted_row_leaves_the_pages_that_it_was_moved_through(string file)
+    {
+        using Database database = Database.Open(_folder.Path, SpecOf(file));
+        string[] names = database.Write(Fill);
+        string[] kept = database.Write(db => DeleteSome(db, names));
+
+        Assert.Null(await database.PurgeAsync());
+        Assert.Equal(kept, NamesOnDisk());
+
+        // The writer's cache must not bring them back.
+        database.Write(db => db.Execute("UPDATE probe SET bytes = randomblob(length(bytes))"));
+        Assert.Equal(kept, NamesOnDisk());
+        Assert.Null(database.Read(db => SqliteFiles.WhyMalformed(db)));
+    }
+
+    [Theory]
+    [MemberData(nameof(Files))]
+    public async Task A_file_of_an_earlier_release_is_rewritten_once(string file)
+    {
+        string[] kept;
+        DatabaseSpec released = SpecOf(file) with { WriterSettings = "", HoldsDrivers = false };
+        using (Database old = Database.Open(_folder.Path, released))
+        {
+            string[] names = old.Write(Fill);
+            kept = old.Write(db => DeleteSome(db, names));
+            Assert.Contains("earlier version", await old.PurgeAsync(), StringComparison.Ordinal);
+            Assert.NotEqual(kept, NamesOnDisk());
+        }
+
+        long rewritten = OpenAndReadVersion();
+        Assert.Equal(kept, NamesOnDisk());
+        Assert.Equal(rewritten, OpenAndReadVersion());
+
+        long OpenAndReadVersion()
+        {
+            using Database database = Database.Open(_folder.Path, SpecOf(file));
+            Assert.Equal(kept.Length, database.Read(db => db.Number("SELECT count(*) FROM probe")));
+            return database.Read(db => db.Number("PRAGMA schema_version"));
+        }
+    }
+
+    [Fact]
+    public async Task A_reader_that_keeps_deleted_rows_on_the_disk_is_reported()
+    {
+        using Database database = Database.Open(_folder.Path, SpecOf("staff.db"));
+        string[] names = database.Write(Fill);
+        using (SqliteConnection backup = database.Connect())
+        {
+            backup.BeginRead();
+            backup.Number("SELECT count(*) FROM probe");
+            database.Write(db => DeleteSome(db, names));
+            Assert.Contains("being read", await database.PurgeAsync(), StringComparison.Ordinal);
+        }
+
+        Assert.Null(await database.PurgeAsync());
+    }
+
+    [Theory]
+    [InlineData(2, 1_000, true)]
+    [InlineData(2, 1 << 24, false)]
+    [InlineData(13, 1 << 24, true)]
+    [InlineData(13, 12 << 24, false)]
+    [InlineData(13, 0, false)]
+    public void A_page_is_left_alone_if_its_first_bytes_could_be_a_page_number(
+        byte first, int pages, bool isTreePage)
+    {
+        byte[] header = new byte[UnusedSpace.HeaderBytes];
+        header[18] = 2;
+        BinaryPrimitives.WriteInt32BigEndian(header.AsSpan(28), pages);
+        Assert.Equal(isTreePage, UnusedSpace.IsTreePage(first, header));
+    }
+
+    private static DatabaseSpec SpecOf(string file) =>
+        Databases.All.Single(each => each.FileName == file).WithSteps(Probe);
+
+    private static string[] DeleteSome(SqliteConnection db, string[] names)
+    {
+        string[] deleted = [.. names.Where((_, at) => at % 3 == 0)];
+        Array.ForEach(deleted, name => db.Execute("DELETE FROM probe WHERE name = ?1", name));
+        return [.. names.Except(deleted).Order(StringComparer.Ordinal)];
+    }
+
+    private string[] Fill(SqliteConnection db)
+    {
+        string[] names =
+            [.. Enumerable.Range(0, 3_000).Select(_ => $"car/{_random.NextInt64():x16}")];
+        Array.ForEach(names, name => db.Execute(
+            "INSERT INTO probe VALUES (?1, zeroblob(?2))", name,
+            _random.Next(50) == 0 ? 9_000 : _random.Next(20, 300)));
+        return names;
+    }
+
+    private string[] NamesOnDisk() =>
+    [
+        .. Directory.GetFiles(_folder.Path, "*.db").SelectMany(x => new[] { x, x + "-wal" })
+            .Where(File.Exists)
+            .SelectMany(path => Regex.Matches(
+                Encoding.Latin1.GetString(File.ReadAllBytes(path)), "car/[0-9a-f]{16}"))
+            .Select(match => match.Value).Distinct().Order(StringComparer.Ordinal),
+    ];
+}
