@@ -67,6 +67,12 @@ public static class BrokerLimits
     /// </summary>
     public const long SessionRowsMax = 1_000_000;
 
+    /// <summary>How long a car's plan requests, positions and other queries are kept.</summary>
+    public static readonly TimeSpan CarQueryKept = TimeSpan.FromDays(3);
+
+    /// <summary>The pause between two searches for car data that is past its time.</summary>
+    public static readonly TimeSpan CarDataCheckPeriod = TimeSpan.FromHours(6);
+
     /// <summary>
     /// Unacknowledged messages that an external broker can send to one of the node's connections.
     /// </summary>

@@ -86,17 +86,24 @@ internal static class ReplyRows
         + "|| hex(sha256) FROM device_replies ORDER BY device, id",
         row => row.GetString(0));
 
-    private static void Forget(SqliteConnection connection, long beforeMs)
+    public static bool HasOlder(SqliteConnection connection, long beforeMs) => connection.Number(
+        "SELECT EXISTS (SELECT 1 FROM device_replies WHERE at_ms < ?1)", beforeMs) == 1;
+
+    /// <summary>Deletes the replies from before a time, and returns their number.</summary>
+    public static int Forget(SqliteConnection connection, long beforeMs)
     {
-        foreach ((string device, string old) in connection.Select(
+        List<(string, string)> found = connection.Select(
             "SELECT device, id FROM device_replies WHERE at_ms < ?1",
             row => (row.GetString(0), row.GetString(1)),
-            beforeMs))
+            beforeMs);
+        foreach ((string device, string old) in found)
         {
             connection.Execute(
                 "DELETE FROM device_replies WHERE device = ?1 AND id = ?2", device, old);
             LogRows.Remove(connection, device, EventTopic.Reply + old);
         }
+
+        return found.Count;
     }
 
     private static byte[] Encode(Timestamp at, Digest bodyHash, byte[] reply)

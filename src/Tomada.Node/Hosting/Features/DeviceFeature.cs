@@ -21,6 +21,7 @@ internal sealed class DeviceFeature(
     NodeSettings settings,
     NodeStore store,
     ReplicationLoop loop,
+    LedgerClient ledger,
     BusinessServices business,
     CurrentRoads roads,
     Supervisor tasks,
@@ -51,6 +52,7 @@ internal sealed class DeviceFeature(
                 Roads = roads,
             });
         tasks.Add(loop.Outlooks.CreateWorker(handlers.StationsAsync));
+        tasks.Add(new CarRetention(store.Database).CreateWorker(ledger.Now, tasks.Clock));
         return handlers;
     }
 
