@@ -68,6 +68,10 @@ public sealed class ControlClient : IDisposable
     public async Task<IReadOnlyList<Body>> PublishedAsync(CancellationToken stop) =>
         await GetAsync<Body[]>("published", stop);
 
+    /// <summary>Lists the company's withdrawn EVSEs that the ledger still keeps.</summary>
+    public async Task<IReadOnlyList<Body>> WithdrawnAsync(CancellationToken stop) =>
+        await GetAsync<Body[]>("published?kind=withdrawn", stop);
+
     /// <summary>Lists every company's tariffs; empty for a node of the first release.</summary>
     public async Task<IReadOnlyList<Body>> PricesAsync(CancellationToken stop)
     {
@@ -336,11 +340,19 @@ public sealed class ControlClient : IDisposable
 
     /// <summary>Creates a device's MQTT password, which is returned only once.</summary>
     public Task<EnrolAnswer> EnrolAsync(string kind, string id, CancellationToken stop) =>
-        PostAsync<EnrolAnswer>("devices", Json(new DeviceRequest(kind, id)), stop);
+        EnrolAsync(new(kind, id), stop);
+
+    /// <inheritdoc cref="EnrolAsync(string, string, CancellationToken)"/>
+    public Task<EnrolAnswer> EnrolAsync(EnrollDeviceRequest device, CancellationToken stop) =>
+        PostAsync<EnrolAnswer>("devices", Json(device), stop);
 
     /// <summary>Creates a token with which a device enrolls itself.</summary>
     public Task<EnrolAnswer> TokenAsync(string kind, string id, CancellationToken stop) =>
-        PostAsync<EnrolAnswer>("devices/tokens", Json(new DeviceRequest(kind, id)), stop);
+        TokenAsync(new(kind, id), stop);
+
+    /// <inheritdoc cref="TokenAsync(string, string, CancellationToken)"/>
+    public Task<EnrolAnswer> TokenAsync(EnrollDeviceRequest device, CancellationToken stop) =>
+        PostAsync<EnrolAnswer>("devices/tokens", Json(device), stop);
 
     /// <summary>Revokes all credentials of a device.</summary>
     public Task RevokeAsync(string kind, string id, CancellationToken stop) =>

@@ -111,6 +111,7 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(DisputeStatementAnswer))]
 [JsonSerializable(typeof(CardsRequest))]
 [JsonSerializable(typeof(DeviceRequest))]
+[JsonSerializable(typeof(EnrollDeviceRequest))]
 [JsonSerializable(typeof(DriverAppSettings))]
 [JsonSerializable(typeof(FaultReportPageAnswer))]
 [JsonSerializable(typeof(ResolveFaultRequest))]

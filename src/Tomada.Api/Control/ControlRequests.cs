@@ -8,6 +8,13 @@ public sealed record EmptyRequest;
 /// <param name="Id">1 to 40 characters of a-z, 0-9 and `-`.</param>
 public sealed record DeviceRequest(string Kind, string Id);
 
+/// <summary>A car or charging station that gets a credential.</summary>
+/// <param name="Kind">`car` or `station`.</param>
+/// <param name="Id">1 to 40 characters of a-z, 0-9 and `-`.</param>
+/// <param name="SameDriver">Confirms that the credential is for the person who made this car's
+/// earlier trips. A car that has trips or receipts but no credential needs it.</param>
+public sealed record EnrollDeviceRequest(string Kind, string Id, bool SameDriver = false);
+
 /// <summary>An EVSE whose driver has not arrived.</summary>
 /// <param name="Evse">Its ID, with or without the company.</param>
 public sealed record NoShowRequest(string Evse);

@@ -23,7 +23,8 @@ internal static class PublishCommand
         offers. It exits with code 1 if the ledger rejects a transaction.
 
         Each EVSE needs its charging station's public key. Give the keys of real stations with
-        --keys. All other EVSEs get a simulated station, one for each location, in --stations.
+        --keys. Other EVSEs keep the key that they have on the ledger. New ones get a simulated
+        station, one for each location, in --stations.
 
         Edition 1 of the ledger rules stores one tariff for each EVSE and no opening hours. There,
         connectors with another tariff are skipped, and locations that close are not offered.
@@ -110,15 +111,26 @@ internal static class PublishCommand
         }
 
         PublishRun run = new(control, Console.Error.WriteLine);
+        await run.ReadLedgerAsync(stop);
+        HashSet<EvseId> simulated = [.. folder.Evses.Where(IsSimulated).Select(each => each.Id)];
+        FolderEvse[] ours = [.. folder.Evses.Where(each => simulated.Contains(each.Id))];
+        await stations.RequireFreeIdsAsync(ours, control, stop);
         await run.RunAsync(
-            folder, evse => keys.Find(evse) ?? stations.KeyOf(evse.Location), offer, stop);
+            folder,
+            evse => simulated.Contains(evse.Id) ? stations.KeyOf(evse.Location) : keys.Find(evse),
+            offer,
+            stop);
         await stations.EnrolAsync(
-            folder.Evses.Where(evse => keys.Find(evse) is null),
+            ours,
             control,
             NodeEndpoints.TryLoad(data)?.Mqtt ?? "127.0.0.1:1883",
             stop);
         Show(folder, run, stations);
         return run.Refused.Count == 0 ? ExitCodes.Passed : ExitCodes.Failed;
+
+        bool IsSimulated(FolderEvse evse) => keys.Find(evse) is null
+            && (run.Find(evse.Id) is not { } known
+                || stations.HasKey(evse.Location, known.StationKey));
     }
 
     private static void Show(FolderStations folder, PublishRun run, SimulatedStations stations)

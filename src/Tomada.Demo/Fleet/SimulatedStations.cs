@@ -1,5 +1,6 @@
 using System.Text;
 using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Devices;
 using Tomada.Import.Publishing;
 using Tomada.Primitives;
@@ -25,6 +26,26 @@ public sealed class SimulatedStations(string folder, CompanyId company)
     {
         using StationKey key = StationKey.LoadOrCreate(Path.Combine(folder, site.Name));
         return key.Public;
+    }
+
+    /// <summary>Returns whether a key is that of a location's simulated station.</summary>
+    public bool HasKey(LocationId site, PublicKey? key) => HasFolder(site) && KeyOf(site) == key;
+
+    /// <summary>Enrolling a simulated station must not lock out a real one with its ID.</summary>
+    /// <exception cref="UserException">A new station's ID is taken.</exception>
+    public async Task RequireFreeIdsAsync(
+        IEnumerable<FolderEvse> evses, ControlClient control, CancellationToken stop)
+    {
+        HashSet<string> added =
+            [.. evses.Where(x => !HasFolder(x.Location)).Select(x => x.Location.Name)];
+        if ((await control.DevicesAsync(stop))
+            .FirstOrDefault(each => each.Kind == "station" && added.Contains(each.Id)) is { } taken)
+        {
+            throw UserException.Failed(
+                "Nothing was published, because a simulated station would replace station/"
+                + $"{taken.Id}. Give the key of that location's new EVSEs with --keys, or use the "
+                + "--stations folder of the earlier run.");
+        }
     }
 
     /// <summary>Enrolls the new stations and writes the configuration file.</summary>
@@ -64,4 +85,6 @@ public sealed class SimulatedStations(string folder, CompanyId company)
         await File.WriteAllTextAsync(
             Configuration, Encoding.UTF8.GetString(FleetConfig.Codec.EncodeJson(fleet)), stop);
     }
+
+    private bool HasFolder(LocationId site) => Directory.Exists(Path.Combine(folder, site.Name));
 }

@@ -18,7 +18,15 @@ namespace Tomada.Import.Publishing;
 /// <param name="Label">The text that is printed on it.</param>
 public sealed record FolderEvse(
     EvseId Id, LocationId Location, ImmutableArray<Connector> Connectors, TariffId Tariff,
-    bool IsOffered, string? Label);
+    bool IsOffered, string? Label)
+{
+    /// <summary>Builds its record, and keeps what a feed does not contain.</summary>
+    /// <param name="known">The EVSE as it was last published, or null.</param>
+    /// <param name="key">Its station's key; null keeps the published one.</param>
+    public PutEvse Update(PutEvse? known, PublicKey? key) => new(
+        Id, Location, key ?? known?.StationKey, Connectors, Tariff, Label ?? known?.Label,
+        known?.MeterKey, known?.Keeps);
+}
 
 /// <summary>
 /// The part of a station folder that a company can publish. Whatever the network's edition cannot

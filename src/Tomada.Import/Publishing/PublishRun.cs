@@ -22,6 +22,7 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
     private readonly ConcurrentDictionary<string, int> _refused = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _onLedger = new(StringComparer.Ordinal);
     private readonly SortedDictionary<EvseId, SetEvseAvailability> _offers = [];
+    private readonly Dictionary<EvseId, PutEvse> _evses = [];
     private int _published;
     private int _unchanged;
     private int _done;
@@ -37,22 +38,20 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
     /// <summary>The company's EVSEs that are on the ledger but not in the folder.</summary>
     public IReadOnlyCollection<EvseId> Others { get; private set; } = [];
 
-    /// <param name="stations">What is published.</param>
-    /// <param name="keyOf">The key of an EVSE's station.</param>
-    /// <param name="offer">How long working EVSEs are offered; null changes no offer.</param>
-    /// <param name="stop">Cancels between transactions.</param>
-    public async Task RunAsync(
-        FolderStations stations, Func<FolderEvse, PublicKey> keyOf, TimeSpan? offer,
-        CancellationToken stop)
+    /// <summary>Reads what is on the ledger. Call it before the other methods.</summary>
+    public async Task ReadLedgerAsync(CancellationToken stop)
     {
-        // A station folder has no meter keys, so those that were published stay.
-        Dictionary<EvseId, Digest?> meterKeys = [];
+        foreach (PutEvse each in (await control.WithdrawnAsync(stop)).OfType<PutEvse>())
+        {
+            _evses[each.Evse] = each;
+        }
+
         foreach (Body each in await control.PublishedAsync(stop))
         {
             _onLedger.Add(KeyOf(each));
             if (each is PutEvse evse)
             {
-                meterKeys[evse.Evse] = evse.MeterKey;
+                _evses[evse.Evse] = evse;
             }
 
             if (each is SetEvseAvailability existing)
@@ -60,21 +59,30 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
                 _offers[existing.Evse] = existing;
             }
         }
+    }
 
+    /// <summary>Returns an EVSE as it was last published, or null.</summary>
+    public PutEvse? Find(EvseId evse) => _evses.GetValueOrDefault(evse);
+
+    /// <param name="stations">What is published.</param>
+    /// <param name="keyOf">The key of an EVSE's station; null keeps the published one.</param>
+    /// <param name="offer">How long working EVSEs are offered; null changes no offer.</param>
+    /// <param name="stop">Cancels between transactions.</param>
+    public async Task RunAsync(
+        FolderStations stations, Func<FolderEvse, PublicKey?> keyOf, TimeSpan? offer,
+        CancellationToken stop)
+    {
         Others = [.. _offers.Keys.Except(stations.Evses.Select(each => each.Id))];
         int all = stations.First.Count + stations.Evses.Count;
         await SubmitAllAsync(stations.First, all, stop);
         await SubmitAllAsync(
-            stations.Evses.Select(each => new PutEvse(
-                each.Id, each.Location, keyOf(each), each.Connectors, each.Tariff, each.Label,
-                meterKeys.GetValueOrDefault(each.Id))),
-            all,
-            stop);
+            stations.Evses.Select(each => each.Update(Find(each.Id), keyOf(each))), all, stop);
         if (offer is { } time)
         {
             Timestamp now = Timestamp.Parse((await control.StatusAsync(stop)).LedgerNow);
             await SubmitAllAsync(
-                stations.Evses.Where(each => each.IsOffered && !IsOffered(each.Id, now, time))
+                stations.Evses.Where(each => each.IsOffered && !IsOffered(each.Id, now, time)
+                        && !IsOutOfOrder(each.Id, now))
                     .Select(each => new SetEvseAvailability(
                         each.Id, Availability.Available, now.Plus(time),
                         _offers.GetValueOrDefault(each.Id)?.Reservable))
@@ -94,6 +102,11 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
         _offers.TryGetValue(evse, out SetEvseAvailability? existing)
         && existing.Availability == Availability.Available
         && existing.ValidUntil >= now.Plus(time / 2);
+
+    /// <summary>Only staff or the station report a fault, so a folder must not undo it.</summary>
+    private bool IsOutOfOrder(EvseId evse, Timestamp now) =>
+        _offers.TryGetValue(evse, out SetEvseAvailability? existing)
+        && existing.Availability == Availability.OutOfOrder && existing.ValidUntil > now;
 
     /// <summary>Checks whether an offer from an earlier run is still valid.</summary>
     private bool HasValidOffer(EvseId evse, Timestamp now) =>

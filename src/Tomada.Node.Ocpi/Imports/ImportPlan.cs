@@ -90,10 +90,7 @@ internal sealed class ImportPlan
             return;
         }
 
-        PutEvse wanted = new(
-            evse.Id, evse.Location, known is null ? StationKeys.None : known.Published.StationKey,
-            evse.Connectors, evse.Tariff, evse.Label, known?.Published.MeterKey,
-            known?.Published.Keeps);
+        PutEvse wanted = evse.Update(known?.Published, known is null ? StationKeys.None : null);
         PutEvse? published = known is { IsWithdrawn: false } ? known.Published : null;
         Repriced += published is not null && published.Tariff != wanted.Tariff ? 1 : 0;
         _records.Add((wanted, Compare(wanted, published)));

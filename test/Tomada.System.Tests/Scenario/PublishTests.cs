@@ -1,3 +1,6 @@
+using Tomada.Api.Control;
+using Tomada.Api.Tests.Control;
+using Tomada.Ledger;
 using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Scenario.Tests;
@@ -66,6 +69,50 @@ public sealed class PublishTests : IAsyncLifetime
             seen => seen.AsArray().Count(each => each!["online"]!.GetValue<bool>()) == 2,
             "the published station to be online");
         await SilentAsync(stop);
+    }
+
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task Publishing_again_keeps_what_the_feed_does_not_contain()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        await using ControlNode node = await ControlNode.StartAsync();
+        using ControlClient control = ControlClient.Open(node.DataDirectory);
+        string folder = _network.NewFolder();
+        (string feed, string imported) = ($"{folder}/feed.json", $"{folder}/ocpi");
+        await File.WriteAllTextAsync(feed, Feed, stop);
+        await RunAsync("import", "ocpi", feed, "--out", imported, "--party", "br-aaa");
+        await PublishAsync("stations", 0);
+        PutEvse first = (await control.PublishedAsync(stop)).OfType<PutEvse>().First();
+        await control.SubmitAsync(first with { Label = "7" }, stop);
+        await control.AddChargerAsync(new("CP", [$"{first.Evse}"]), stop);
+        await RunAsync(
+            "company", "set-availability", $"{first.Evse}", "out-of-order", "--data",
+            node.DataDirectory);
+        string before = (await node.CallAsync("GET /published")).GetRawText();
+
+        await PublishAsync("stations", 0);
+        await PublishAsync("other", 0);
+
+        // A third EVSE would need a simulated station with the ID of the first run's.
+        await PublishAsync("other", 1, "--price", "2.5");
+        Assert.Equal(before, (await node.CallAsync("GET /published")).GetRawText());
+        Assert.DoesNotContain(
+            $"{first.Evse}", await File.ReadAllTextAsync($"{folder}/stations/stations.json", stop),
+            StringComparison.Ordinal);
+
+        async Task RunAsync(params string[] line) =>
+            Assert.Equal(0, (await InProcessCommand.RunAsync(line, stop)).ExitCode);
+
+        async Task PublishAsync(string stations, int exitCode, params string[] more)
+        {
+            Ended ended = await InProcessCommand.RunAsync(
+                [
+                    "company", "publish", imported, "--data", node.DataDirectory, "--offer", "20",
+                    "--yes", "--stations", $"{folder}/{stations}", .. more,
+                ],
+                stop);
+            Assert.True(ended.ExitCode == exitCode, ended.ToString());
+        }
     }
 
     /// <summary>The owner of the third stop is dead: its deadline passes, and another stop is
