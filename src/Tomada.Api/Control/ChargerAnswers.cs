@@ -9,7 +9,8 @@ namespace Tomada.Api.Control;
 /// <param name="NoPassword">Whether it connects without a password.</param>
 /// <param name="MeterKwh">Whether its meter reports kWh but labels the values as Wh. False keeps
 /// the current setting.</param>
-/// <param name="KeepPassword">Whether it keeps its current password.</param>
+/// <param name="KeepPassword">Whether it keeps its password even if the request has no other
+/// setting and the same EVSEs. Such a request otherwise replaces the password.</param>
 /// <param name="NoMeterKwh">Whether to switch <paramref name="MeterKwh"/> off again.</param>
 /// <param name="FreeCharging">Whether unknown cards charge for free. Null keeps the current
 /// setting, which is off for a new station.</param>
@@ -18,9 +19,11 @@ namespace Tomada.Api.Control;
 /// setting.</param>
 /// <param name="GridPhase">The grid phase, 1 to 3, of a single-phase station, or 0 if it is
 /// unknown. Null keeps the current setting.</param>
-/// <param name="Password">The password that it already has. Null creates a new one.</param>
+/// <param name="Password">The password that it already has. A new station otherwise gets a
+/// random one.</param>
 /// <param name="LocalList">Whether it gets the company's cards, to accept them while it is offline.
 /// Null keeps the current setting, which is off for a new station.</param>
+/// <param name="NewPassword">Whether a known station gets a new password.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AddChargerRequest(
     string Charger, string[] Evses, bool NoPassword = false, bool MeterKwh = false,
@@ -33,7 +36,9 @@ public sealed record AddChargerRequest(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     string? Password = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    bool? LocalList = null);
+    bool? LocalList = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    bool NewPassword = false);
 
 /// <summary>An OCPP charging station to remove.</summary>
 /// <param name="Charger">Its identity, in upper or lower case.</param>

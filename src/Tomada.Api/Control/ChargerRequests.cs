@@ -119,13 +119,13 @@ public sealed record ChargerSettingAnswer(string Key, string? Value, bool? ReadO
 /// <param name="Location">The location, as COMPANY/LOCATION.</param>
 /// <param name="LimitW">The limit, in W.</param>
 /// <param name="VoltageV">The grid voltage from phase to neutral, in V. It converts the limit for
-/// stations that need amperes.</param>
-/// <param name="PhaseA">The limit of each phase, in A. Null gives each phase a third of the power.
-/// </param>
+/// stations that need amperes. Null keeps the current value, which is 230 for a new limit.</param>
+/// <param name="PhaseA">The limit of each phase, in A. Null keeps the current value. A new limit
+/// without it gives each phase a third of the power.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record PowerLimitRequest(
     string Location, [property: JsonRequired] int LimitW,
-    int VoltageV = PowerLimitRequest.DefaultVoltageV,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? VoltageV = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? PhaseA = null)
 {
     public const int DefaultVoltageV = 230;

@@ -14,8 +14,11 @@ internal static class AddCharger
         Allow a charging station to connect, and print its password.
 
         Enter the printed address, name and password in the station's settings. The password is
-        shown only once. Run the command again to replace it. The EVSEs must already be on the
-        ledger; the command sets their key to the one that the gateway uses for this station.
+        shown only once. The EVSEs must already be on the ledger; the command sets their key to the
+        one that the gateway uses for this station.
+
+        To change a station, run the command again with all its EVSEs. It keeps the settings that
+        you omit, and its password. With the same EVSEs and no option, it gets a new password.
 
         When a station first connects, the gateway clears its charging profiles, cached cards and
         local list. If a profile protects a fuse, run 'tomada ocpp set-power-limit' before that.
@@ -39,7 +42,8 @@ internal static class AddCharger
 
     private static readonly Option<FileInfo?> s_password = new("--password-file")
     {
-        Description = "A file with the password that the station already has. Default: a new one.",
+        Description = "A file with the password that the station already has. Default: "
+            + "unchanged, and a random one for a new station.",
     };
 
     private static readonly Option<bool?> s_localList = new("--local-list")
@@ -78,12 +82,13 @@ internal static class AddCharger
         };
         Option<bool> keep = new("--keep-password")
         {
-            Description = "Update a station without replacing its password.",
+            Description = "Keep the password even if nothing else changes.",
         };
+        Option<bool> renew = new("--new-password") { Description = "Replace the password." };
         Command command = new("add", Help)
         {
             data, charger, evses, open, kiloWattHours, wattHours, free, s_reader, s_phase, keep,
-            s_password, s_localList,
+            renew, s_password, s_localList,
         };
         command.SetAction(async (parsed, stop) =>
         {
@@ -93,7 +98,7 @@ internal static class AddCharger
                 parsed.GetValue(wattHours), parsed.GetValue(free), parsed.GetValue(s_reader),
                 parsed.GetValue(s_phase),
                 SimulateChargers.ReadPassword(parsed.GetValue(s_password)),
-                parsed.GetValue(s_localList));
+                parsed.GetValue(s_localList), parsed.GetValue(renew));
             // Report usage errors even when the node is not running.
             GatewayFile.DeviceIdOf(request.Charger);
             EvseMapping.Parse(request.Evses);
@@ -111,7 +116,7 @@ internal static class AddCharger
     private static string DescribePassword(AddChargerRequest request) => request switch
     {
         { Password: not null } => "as in the file",
-        { KeepPassword: true } => "unchanged",
-        _ => "none",
+        { NoPassword: true } => "none",
+        _ => "unchanged",
     };
 }

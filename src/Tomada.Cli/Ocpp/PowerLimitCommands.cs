@@ -18,7 +18,8 @@ internal static class PowerLimitCommands
 
         The gateway shares the power among the cars that can use it, through OCPP charging
         profiles. A station counts from its first connection, at its full power until it accepts a
-        profile. Give --kw, --amps or both. The node must be running.
+        profile. Give --kw, --amps or both. A limit keeps the values that you gave earlier, until
+        you remove it. The node must be running.
 
         Example: tomada ocpp set-power-limit --data aratu br-aaa/posto-1 --amps 63
         """;
@@ -53,13 +54,14 @@ internal static class PowerLimitCommands
         Option<int?> amperes = new("--amps")
         {
             HelpName = "n",
-            Description = "The limit of each phase, in A. Default: a third of the power.",
+            Description = "The limit of each phase, in A. Default: unchanged, and a third of the "
+                + "power at first.",
         };
-        Option<int> voltage = new("--voltage")
+        Option<int?> voltage = new("--voltage")
         {
             Description = "The grid voltage from phase to neutral, in V. It converts between "
-                + "kW and A.",
-            DefaultValueFactory = _ => PowerLimitRequest.DefaultVoltageV,
+                + $"kW and A. Default: unchanged, and {PowerLimitRequest.DefaultVoltageV} at "
+                + "first.",
         };
         Command command = new("set-power-limit", SetHelp)
         {
@@ -67,20 +69,33 @@ internal static class PowerLimitCommands
         };
         command.SetAction(async (parsed, stop) =>
         {
-            (int? phaseA, int voltageV) = (parsed.GetValue(amperes), parsed.GetValue(voltage));
-            int limitW =
-                parsed.GetValue(kilowatts) is { } kw ? WattsOf(kw) : WattsOf(phaseA, voltageV);
-            PowerLimitRequest request =
-                new(parsed.GetRequiredValue(location), limitW, voltageV, phaseA);
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            await control.SetPowerLimitAsync(request, stop);
-            Console.WriteLine($"Set the limit of {request.Location} to {Kw(request.LimitW)}. "
+            string directory = parsed.GetRequiredValue(data).FullName;
+            string id = parsed.GetRequiredValue(location);
+            int? phaseA = parsed.GetValue(amperes);
+            PowerLimit? known = Find(directory, id);
+            int voltageV =
+                parsed.GetValue(voltage) ?? known?.VoltageV ?? PowerLimitRequest.DefaultVoltageV;
+
+            // A power that only followed from the current follows it again.
+            bool keepsPower = phaseA is not null && known is not null
+                && (known.PhaseA is null || known.LimitW != WattsOf(known.PhaseA, known.VoltageV));
+            int limitW = parsed.GetValue(kilowatts) is { } kw ? WattsOf(kw)
+                : keepsPower ? known!.LimitW
+                : WattsOf(phaseA, voltageV);
+            using ControlClient control = ControlClient.Open(directory);
+            await control.SetPowerLimitAsync(new(id, limitW, voltageV, phaseA), stop);
+            string phases = (phaseA ?? known?.PhaseA) is { } each ? $" and {each} A a phase" : "";
+            Console.WriteLine($"Set the limit of {id} to {Kw(limitW)}{phases}. "
                 + "'tomada ocpp power-limits' shows the shares.");
             return ExitCodes.Passed;
         });
         return command;
     }
+
+    private static PowerLimit? Find(string directory, string location) =>
+        GatewayFile.PathOf(directory) is var file && File.Exists(file)
+            ? GatewayFile.Load(file).PowerLimits?.FirstOrDefault(x => $"{x.Location}" == location)
+            : null;
 
     private static Command List()
     {

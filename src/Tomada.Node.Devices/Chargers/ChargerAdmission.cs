@@ -43,12 +43,12 @@ internal sealed class ChargerAdmission(
         ImmutableArray<ChargerConfig> others = GatewayFile.Without(config, id);
         RequireFree(others, id, evses);
         ChargerConfig? known = GatewayFile.Find(config, id);
-        if (request.KeepPassword && (known is null || request.NoPassword))
+        if (request.KeepPassword && known is null)
         {
             throw new UserException(
                 ExitCodes.Usage,
                 $"Cannot keep the password of '{id}'. Use --keep-password only for a charging "
-                + "station that was added before, and not together with --no-password.");
+                + "station that was added before.");
         }
 
         (LedgerClient ledger, DeviceRegistry registry) = RequireRunning();
@@ -62,14 +62,15 @@ internal sealed class ChargerAdmission(
         }
 
         await PublishKeyAsync(ledger, station, published, stop);
-        string? password = request.NoPassword || request.KeepPassword
+        bool keepsPassword = known is not null && KeepsPassword(request, known, evses);
+        string? password = request.NoPassword || keepsPassword
             ? null
             : request.Password ?? ChargerPassword.New();
         ChargerConfig charger = new(
             id, station, registry.Enroll(DeviceKind.Station, station),
             [.. evses.Zip(published, (wanted, evse) => new ChargerEvse(
                 wanted.Id, evse.Connectors.Max(each => each.MaxPowerW), wanted.Connectors))],
-            request.KeepPassword ? known!.PasswordHash
+            keepsPassword ? known!.PasswordHash
                 : password is null ? null : ChargerPassword.HashOf(password),
             request.MeterKwh ? WhPerKwh : request.NoMeterKwh ? null : known?.MeterUnitWh,
             request.FreeCharging ?? known?.FreeCharging,
@@ -81,7 +82,7 @@ internal sealed class ChargerAdmission(
             PublicUrl: password is null ? known?.PublicUrl : Address.NewMark);
         GatewayFile.Save(
             dataDirectory, config, [.. others, LocationPower.Locate(charger, ledger.State)]);
-        if (!request.KeepPassword)
+        if (!keepsPassword)
         {
             File.Delete(Path.Combine(FolderOf(station), ChargerPassword.ChangeFileName));
         }
@@ -248,6 +249,23 @@ internal sealed class ChargerAdmission(
     private string FolderOf(string station) =>
         Gateway.FolderOf(Path.GetDirectoryName(GatewayFile.PathOf(dataDirectory))!, station);
 
+    /// <summary>A request that names no setting and the same EVSEs can only be for a password.
+    /// </summary>
+    private static bool KeepsPassword(
+        AddChargerRequest request, ChargerConfig known, ImmutableArray<EvseMapping> evses)
+    {
+        bool hasSetting = request is not
+        {
+            MeterKwh: false, NoMeterKwh: false, FreeCharging: null, CardReader: null,
+            GridPhase: null, LocalList: null,
+        };
+        bool hasSameEvses = evses.Length == known.Evses.Length && evses.All(
+            wanted => known.Evses.Any(each =>
+                each.Id == wanted.Id && each.Connectors.SequenceEqual(wanted.Connectors)));
+        return request is { NewPassword: false, NoPassword: false, Password: null }
+            && (request.KeepPassword || hasSetting || !hasSameEvses);
+    }
+
     private void Validate(AddChargerRequest request)
     {
         if (request.NoPassword)
@@ -255,11 +273,17 @@ internal sealed class ChargerAdmission(
             Address.RequirePrivatePort(request.Charger);
         }
 
-        if (request.Password is not null && (request.NoPassword || request.KeepPassword))
+        bool[] choices =
+        [
+            request.Password is not null, request.NoPassword, request.KeepPassword,
+            request.NewPassword,
+        ];
+        if (choices.Count(isChosen => isChosen) > 1)
         {
             throw new UserException(
                 ExitCodes.Usage,
-                "Use only one of --password-file, --keep-password and --no-password.");
+                "Use only one of --password-file, --new-password, --keep-password and "
+                + "--no-password.");
         }
 
         if (request.Password is { Length: 0 or > ManagementLimits.PasswordLengthMax } password)

@@ -59,10 +59,16 @@ public static class LocationPower
     public static async Task<PowerLimitAnswer[]> SetAsync(
         string dataDirectory, PowerLimitRequest request, LedgerState state, CancellationToken stop)
     {
-        PowerLimit limit = Validate(request);
+        Validate(request);
+        LocationId location = Parse(request.Location);
         string file = GatewayFile.PathOf(dataDirectory);
         using IDisposable locked = await GatewayFile.LockAsync(dataDirectory, stop);
         GatewayConfig? config = File.Exists(file) ? GatewayFile.Load(file) : null;
+        PowerLimit? known = config?.PowerLimits?.FirstOrDefault(each => each.Location == location);
+        PowerLimit limit = new(
+            location, request.LimitW,
+            request.VoltageV ?? known?.VoltageV ?? PowerLimitRequest.DefaultVoltageV,
+            request.PhaseA ?? known?.PhaseA);
         ImmutableArray<ChargerConfig> chargers =
             [.. (config?.Chargers ?? []).Select(each => Locate(each, state))];
         if (config is null || !chargers.Any(each => each.Location == limit.Location))
@@ -116,7 +122,7 @@ public static class LocationPower
         _ => PhaseLoad.Phases,
     };
 
-    private static PowerLimit Validate(PowerLimitRequest request)
+    private static void Validate(PowerLimitRequest request)
     {
         if (request.LimitW is < 0 or > ManagementLimits.PowerLimitMaxW)
         {
@@ -141,9 +147,6 @@ public static class LocationPower
                 $"The limit of {request.PhaseA} A is invalid. Use 0 to "
                 + $"{ManagementLimits.PhaseLimitMaxA} A.");
         }
-
-        return new PowerLimit(
-            Parse(request.Location), request.LimitW, request.VoltageV, request.PhaseA);
     }
 
     private static LocationId Parse(string location)

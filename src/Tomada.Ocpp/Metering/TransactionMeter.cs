@@ -229,7 +229,7 @@ internal sealed record TransactionMeter(
                 CultureInfo.InvariantCulture,
                 $"reports {energyWh} Wh in {time.TotalMinutes:F0} min at up to "
                 + $"{Settings.PowerMaxW} W. If its meter counts kWh, run 'tomada ocpp add' again "
-                + $"with --meter-kwh and --keep-password."));
+                + $"with --meter-kwh."));
         }
 
         return new MeterResult(energyWh, doubt, SignedValues, [.. notes]);

@@ -6,6 +6,7 @@ using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Control;
 using Tomada.Node.Evses;
+using Tomada.Ocpp;
 using Tomada.Primitives;
 
 namespace Tomada.Api.Tests.Control;
@@ -265,6 +266,63 @@ public sealed class EvseRouteTests
     }
 
     [Fact]
+    public async Task A_station_keeps_its_password_unless_the_request_is_for_a_new_one()
+    {
+        await using ControlNode node = await ControlNode.StartAsync();
+        await PublishAsync(node);
+        using ControlClient control = ControlClient.Open(node.DataDirectory);
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        AddChargerRequest plain = new("CP", ["br-aaa/a-1"]);
+        await control.AddChargerAsync(plain, stop);
+        (AddChargerRequest, bool)[] requests =
+        [
+            (plain with { CardReader = "reversed" }, false),
+            (plain with { CardReader = "reversed" }, false),
+            (plain with { LocalList = true }, false),
+            (plain with { FreeCharging = false }, false),
+            (plain with { MeterKwh = true }, false),
+            (plain with { NoMeterKwh = true }, false),
+            (plain with { GridPhase = 0 }, false),
+            (plain with { KeepPassword = true }, false),
+            (plain, true),
+            (plain with { LocalList = true, NewPassword = true }, true),
+            (plain with { Evses = ["br-aaa/a-1=1,2"] }, false),
+        ];
+        foreach ((AddChargerRequest request, bool isReplaced) in requests)
+        {
+            Digest? before = ReadGateway(node).Chargers[0].PasswordHash;
+            ChargerAccessAnswer access = await control.AddChargerAsync(request, stop);
+            ChargerConfig after = ReadGateway(node).Chargers[0];
+            Assert.Equal(
+                (request, isReplaced, isReplaced, "reversed"),
+                (request, access.Password is not null, before != after.PasswordHash,
+                    after.CardReader!));
+        }
+    }
+
+    [Fact]
+    public async Task A_power_limit_keeps_the_values_that_are_not_given_again()
+    {
+        await using ControlNode node = await ControlNode.StartAsync();
+        await PublishAsync(node);
+        await node.CallAsync("POST /ocpp/chargers", """{"charger":"CP","evses":["br-aaa/a-1"]}""");
+
+        Assert.Equal((12_192, 127, 32), await SetAsync("--amps", "32", "--voltage", "127"));
+        Assert.Equal((24_003, 127, 63), await SetAsync("--amps", "63"));
+        Assert.Equal((9_000, 127, 63), await SetAsync("--kw", "9"));
+        Assert.Equal((9_000, 127, 80), await SetAsync("--amps", "80"));
+
+        async Task<(int, int, int)> SetAsync(params string[] options)
+        {
+            await InProcessCommand.RunAsync(
+                ["ocpp", "set-power-limit", "br-aaa/a", "--data", node.DataDirectory, .. options],
+                TestContext.Current.CancellationToken);
+            PowerLimit limit = ReadGateway(node).PowerLimits!.Value[0];
+            return (limit.LimitW, limit.VoltageV, limit.PhaseA ?? 0);
+        }
+    }
+
+    [Fact]
     public async Task A_blocked_card_leaves_the_local_list_and_no_secret_is_logged()
     {
         const string Charger = """{"charger":"CP","evses":["br-aaa/a-1"],"password":"secret",""";
@@ -309,6 +367,9 @@ public sealed class EvseRouteTests
             [(false, "[3, {}]"), (true, "[2]")],
             EvseLog.ReadOcpp(directory.Path, clock).Select(x => (x.IsFromStation, x.Text)));
     }
+
+    private static GatewayConfig ReadGateway(ControlNode node) =>
+        GatewayFile.Load(GatewayFile.PathOf(node.DataDirectory));
 
     private static string Text(JsonElement json, string name) =>
         json.GetProperty(name).GetString()!;

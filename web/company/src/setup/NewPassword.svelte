@@ -18,6 +18,7 @@
         .map((each) => each.connector));
     access = await control.post('/ocpp/chargers', {
       charger: charger.charger,
+      newPassword: true,
       evses: charger.evses.map((evse) => `${evse}=${[...numbersOf(evse)].join()}`),
     });
   }
