@@ -82,7 +82,7 @@ internal static class CardsBench
         DemoCompany emsp, DemoCompany cpo, int cards, CancellationToken stop)
     {
         Stopwatch elapsed = Stopwatch.StartNew();
-        await emsp.Control.ShareCardsAsync(new(All: true), stop);
+        await emsp.Control.ShareCardsAsync(new(Companies: [$"{cpo.Id}"]), stop);
         using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(100));
         long peak = 0;
         while ((await cpo.Control.CardStatusAsync(stop)).Members[0].Received

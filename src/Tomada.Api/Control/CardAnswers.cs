@@ -12,7 +12,8 @@ namespace Tomada.Api.Control;
 /// in ISO 8601. Omit it for a card that does not expire.</param>
 /// <param name="Whitelist">ALLOWED_OFFLINE (the default) lets a CPO accept the card while this
 /// node is unreachable. NEVER does not.</param>
-/// <param name="Replace">Whether these values replace those of a known card.</param>
+/// <param name="Replace">Whether these values replace those of a known card. It keeps the
+/// values that are omitted, and an empty text restores a default.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AddCardRequest(
     string Id, string? Type = null, string? Label = null, string? Driver = null,
@@ -42,7 +43,7 @@ public sealed record ListCardsRequest(
     CardsRequest? Cards = null, long After = 0, bool ShowIds = false);
 
 /// <summary>The members that get the company's card list.</summary>
-/// <param name="All">True for all present and future members.</param>
+/// <param name="All">True for every member, as soon as it has an EVSE.</param>
 /// <param name="Companies">Otherwise, the members' IDs. An empty list ends all sharing.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ShareCardsRequest(bool All = false, string[]? Companies = null);
@@ -87,7 +88,8 @@ public sealed record ImportCardsAnswer(int Added, int Changed, int Unchanged, st
 /// <summary>The exchange of card lists with the other members.</summary>
 /// <param name="Cards">The number of the company's own cards.</param>
 /// <param name="HasLists">False until the network is upgraded to edition 3.</param>
-/// <param name="SharedWith">The members that get the company's list; null for all.</param>
+/// <param name="SharedWith">The members that get the company's list; null for all that have an
+/// EVSE.</param>
 /// <param name="Members">The other members.</param>
 public sealed record CardStatusAnswer(
     long Cards, bool HasLists, string[]? SharedWith, MemberCardsAnswer[] Members);

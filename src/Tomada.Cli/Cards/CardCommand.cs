@@ -82,7 +82,8 @@ internal static class CardCommand
             + "does not. Default: allowed-offline.");
         Option<bool> replace = new("--replace")
         {
-            Description = "Replace all values of a card that is already registered.",
+            Description = "Change a card that is already registered. It keeps the values that "
+                + "you omit, and '' restores a default.",
         };
         Command command = new("add", AddHelp)
         {

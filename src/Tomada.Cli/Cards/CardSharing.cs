@@ -12,8 +12,9 @@ internal static class CardSharing
         """
         Choose the members that get your card list.
 
-        By default, all members get it. The choice replaces the previous one. A member that you
-        leave out erases the list, and your cards stop working at its charging stations.
+        By default, all members that have a charging station get it. The choice replaces the
+        previous one. A member that you leave out erases the list, and your cards stop working at
+        its charging stations.
 
         Examples:
           tomada card share --data aratu br-bbb br-ccc
@@ -34,8 +35,10 @@ internal static class CardSharing
     {
         Option<DirectoryInfo> data = Options.Data();
         Argument<string[]> companies = new("companies") { Description = "The members' IDs." };
-        Option<bool> all =
-            new("--all") { Description = "Share with all members, also future ones." };
+        Option<bool> all = new("--all")
+        {
+            Description = "Share with every member, as soon as it has a charging station.",
+        };
         Option<bool> none = new("--none") { Description = "Share with no member." };
         Command command = new("share", ShareHelp) { data, companies, all, none };
         command.SetAction(async (parsed, stop) =>
@@ -85,7 +88,7 @@ internal static class CardSharing
     {
         string members = status.SharedWith switch
         {
-            null => "all members",
+            null => "all members that have a charging station",
             [] => "no member",
             var some => string.Join(", ", some),
         };

@@ -27,7 +27,8 @@ internal static class ImportCards
         Argument<FileInfo> file = new("file") { Description = "The CSV or .xlsx file." };
         Option<bool> replace = new("--replace")
         {
-            Description = "Replace all values of cards that are already registered.",
+            Description = "Change cards that are already registered. They keep the values for "
+                + "which the file has no column.",
         };
         Option<bool> ignore = new("--ignore-other-columns")
         {

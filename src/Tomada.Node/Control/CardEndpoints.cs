@@ -75,19 +75,27 @@ internal static class CardEndpoints
             }));
     }
 
-    private static async Task<T> RunAsync<T>(Func<CardService> service, Func<CardService, T> work)
+    /// <summary>Runs work on the cards, and translates its errors.</summary>
+    public static T Run<T>(Func<T> work)
     {
-        CardService cards = service();
         try
         {
-            return await Database.RunLongAsync(() => work(cards));
+            return work();
+        }
+        catch (CardsDifferException differ)
+        {
+            long number = differ.Cards[0].Number;
+            throw ControlProblem.BadRequest(
+                $"Nothing was saved, because this card is already registered as card {number}, "
+                + "with other values. Enter another card, or replace or remove that one.",
+                $"Nada foi salvo, porque este cartão já está cadastrado como cartão {number}, com "
+                + "outros dados. Informe outro cartão, ou remova o cadastro anterior.");
         }
         catch (FormatException invalid)
         {
             throw ControlProblem.BadRequest(
                 invalid.Message,
-                "O cartão não foi aceito. Confira os dados e se ele já está cadastrado. "
-                + $"Detalhe técnico: {invalid.Message}");
+                $"O cartão não foi aceito. Confira os dados. Detalhe técnico: {invalid.Message}");
         }
         catch (StoreFailedException failure)
         {
@@ -99,6 +107,12 @@ internal static class CardEndpoints
                 $"Cannot prepare the cards: {failure.Message} Free some space in the data "
                 + "directory.");
         }
+    }
+
+    private static Task<T> RunAsync<T>(Func<CardService> service, Func<CardService, T> work)
+    {
+        CardService cards = service();
+        return Database.RunLongAsync(() => Run(() => work(cards)));
     }
 
     private static async Task<CardPageAnswer> ListAsync(

@@ -154,11 +154,12 @@ internal sealed class BusinessServices : IAsyncDisposable
 
     private void StartCards()
     {
+        EvseOperators operators = new(Ledger.State);
         Cards = new CardService(
             Ledger.Self, Store.DataDirectory, _options.Calls,
             () => new CardNetwork(
                 [.. Ledger.State().Members.Keys], Ledger.State().Edition.HasVouchers,
-                AreCardsHeld(), RestoredAt),
+                AreCardsHeld(), RestoredAt, operators.Contains),
             Tasks.Clock, _options.Logs.CreateLogger<CardService>(), _options.CardsMax);
         Tasks.Add(Cards.CreateWorker(Tasks, (cpo, ct) => Emsp.Standing.SendAsync(cpo, ct)));
     }

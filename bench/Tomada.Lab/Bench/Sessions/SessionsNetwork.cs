@@ -157,7 +157,8 @@ internal sealed class SessionsNetwork : IAsyncDisposable
     {
         await CardsBench.ImportAsync(
             Emsp, Path.Combine(Emsp.Folder, "cards.csv"), _options.Cards, stop);
-        await Emsp.Control.ShareCardsAsync(new(All: true), stop);
+        await Emsp.Control.ShareCardsAsync(
+            new(Companies: [$"{OcppCpo.Id}", $"{OcpiCpo.Id}"]), stop);
         foreach (DemoCompany cpo in (DemoCompany[])[OcppCpo, OcpiCpo])
         {
             await System.WaitAsync(

@@ -32,6 +32,7 @@ internal sealed class CardBatch : IDisposable
     private readonly OwnCards _cards;
     private readonly SqliteConnection _connection;
     private long _lastLine;
+    private string _omitted = "";
 
     public CardBatch(Database database, OwnCards cards)
     {
@@ -62,6 +63,17 @@ internal sealed class CardBatch : IDisposable
         return null;
     }
 
+    /// <summary>Names the values that were not given. A replaced card keeps those.</summary>
+    public void Omit(bool type, bool label, bool driver, bool expiry, bool whitelist)
+    {
+        (bool IsOmitted, string Name)[] columns =
+        [
+            (type, "type"), (label, "label"), (driver, "driver"), (expiry, "expires_at"),
+            (whitelist, "whitelist"),
+        ];
+        _omitted = string.Join(", ", columns.Where(x => x.IsOmitted).Select(x => x.Name));
+    }
+
     /// <summary>Writes the batch. A blocked card stays blocked, whatever the batch contains.
     /// </summary>
     /// <param name="replaces">Whether known cards take the batch's values.</param>
@@ -76,6 +88,14 @@ internal sealed class CardBatch : IDisposable
         ImportCardsAnswer result = _database.Write(
             db =>
             {
+                if (replaces && _omitted != "")
+                {
+                    const string Card = "FROM cards c WHERE c.id = staged.id AND c.is_removed = 0";
+                    db.Execute(
+                        $"UPDATE staged SET ({_omitted}) = (SELECT {_omitted} {Card}) "
+                        + $"WHERE EXISTS (SELECT 1 {Card})");
+                }
+
                 int known = (int)db.Number($"SELECT count(*) {Known}");
                 int changed = (int)db.Number(
                     $"SELECT count(*) {Known} WHERE {Differs} "

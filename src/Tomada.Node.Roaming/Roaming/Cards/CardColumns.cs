@@ -79,6 +79,8 @@ internal sealed partial class CardColumns
                 + "id,label,driver,expires");
     }
 
+    public bool Lacks(SheetColumn column) => !_indexes.ContainsKey(column);
+
     /// <summary>Matches a repeated header, as in files that were joined.</summary>
     public bool IsHeader(string[] row) => row.SequenceEqual(_header);
 

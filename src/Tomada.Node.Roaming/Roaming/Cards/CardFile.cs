@@ -31,6 +31,10 @@ internal sealed class CardFile(CardImportOptions options, TimeZoneInfo zone, int
     private string[] Read(CsvText text, CardBatch batch)
     {
         CardColumns columns = CardColumns.Find(text, options);
+        batch.Omit(
+            type: columns.Lacks(DriverColumns.Type), label: columns.Lacks(DriverColumns.Label),
+            driver: columns.Lacks(DriverColumns.Id), expiry: columns.Lacks(DriverColumns.Expires),
+            whitelist: columns.Lacks(DriverColumns.Whitelist));
         using CsvParser parser = text.Parse(columns.Delimiter);
         long line = columns.FirstLine;
         try

@@ -14,9 +14,10 @@ namespace Tomada.Node.Roaming.Cards;
 /// <param name="IsHeld">Whether a restore has suspended the company's cards. The list is then not
 /// sent, because the copies at the CPOs are newer.</param>
 /// <param name="RestoredAt">When the node was last restored or lost data.</param>
+/// <param name="HasEvse">Whether a member has an EVSE on the ledger; null if all have.</param>
 internal sealed record CardNetwork(
     IReadOnlyCollection<CompanyId> Members, bool HasLists, bool IsHeld = false,
-    DateTimeOffset? RestoredAt = null);
+    DateTimeOffset? RestoredAt = null, Func<CompanyId, bool>? HasEvse = null);
 
 /// <summary>Runs before and after each exchange of a list that allows a card offline.</summary>
 internal delegate Task CoverCards(CompanyId cpo, CancellationToken ct);
@@ -48,7 +49,8 @@ internal sealed class CardService : IAsyncDisposable
             db => db.Select("SELECT alias_key FROM settings", row => row.Blob(0))[0]));
         Own = new OwnCards(_database, wall);
         Backend = new BackendCards(_database, Own, wall, cardsMax);
-        Sent = new SentLists(_database, _aliases, wall);
+        Sent = new SentLists(
+            _database, _aliases, cpo => network().HasEvse?.Invoke(cpo) ?? true, wall);
         Received = new ReceivedLists(self, _database, cardsMax, wall, log);
         Outside = new OutsideCards(self, _aliases);
         Cards = new CardLookup(
@@ -82,22 +84,17 @@ internal sealed class CardService : IAsyncDisposable
 
     /// <summary>Adds a card. Adding it again with the same values changes nothing.</summary>
     /// <exception cref="FormatException">The card is rejected.</exception>
+    /// <exception cref="CardsDifferException">It is registered with other values.</exception>
     public OwnCardAnswer Add(AddCardRequest request)
     {
         CardDetails card = CardDetails.Parse(request, _wall.LocalTimeZone);
         using CardBatch batch = new(_database, Own);
         batch.Stage(card, line: 1);
-        try
-        {
-            batch.Store(request.Replace, _wall.NowMs(), _cardsMax);
-        }
-        catch (CardsDifferException differ)
-        {
-            throw new FormatException(
-                $"This ID is already card {differ.Cards[0].Number}, with other values. Use "
-                + "--replace to change them.");
-        }
-
+        batch.Omit(
+            type: request.Type is null, label: request.Label is null,
+            driver: request.Driver is null, expiry: request.Expires is null,
+            whitelist: request.Whitelist is null);
+        batch.Store(request.Replace, _wall.NowMs(), _cardsMax);
         return Own.List(CardFilter.OfId(card.Id), 0, 1, showsIds: false).SingleOrDefault()
             ?? throw new FormatException("The card was removed while it was added. Add it again.");
     }
@@ -136,7 +133,7 @@ internal sealed class CardService : IAsyncDisposable
         return batch.Store(replaces: true, _wall.NowMs(), _cardsMax);
     }
 
-    /// <summary>Chooses the CPOs that get the list; null for all members.</summary>
+    /// <summary>Chooses the CPOs that get the list; null for all that have an EVSE.</summary>
     public void Share(IEnumerable<CompanyId>? cpos)
     {
         Sent.Share(cpos);
@@ -157,7 +154,7 @@ internal sealed class CardService : IAsyncDisposable
     public CardStatusAnswer Status() =>
         new CardStatus(this, _aliases, _network().HasLists, _wall).Read();
 
-    /// <summary>Sends the list to every member, and erases the data of those that leave.</summary>
+    /// <summary>Sends the list to the members, and erases the data of those that leave.</summary>
     public Worker CreateWorker(Supervisor tasks, CoverCards cover) => new("card lists", async ct =>
     {
         foreach (CompanyId cpo in _network().HasLists ? Others : [])
@@ -176,7 +173,8 @@ internal sealed class CardService : IAsyncDisposable
     })
     { Retry = s_retry };
 
-    /// <summary>Erases the lists of former members and the IDs of removed cards.</summary>
+    /// <summary>Follows the members' EVSEs, and erases the lists of former members and the IDs of
+    /// removed cards.</summary>
     public async Task TidyAsync(CancellationToken stop)
     {
         foreach (CompanyId emsp in Received.Emsps.Except(Others))
@@ -185,6 +183,7 @@ internal sealed class CardService : IAsyncDisposable
         }
 
         Sent.Cpos.Except(Others).ToList().ForEach(Sent.Forget);
+        FollowEvses();
         Sent.EraseRemovedIds();
     }
 
@@ -193,6 +192,14 @@ internal sealed class CardService : IAsyncDisposable
         _database.Dispose();
         _aliases.Dispose();
         return ValueTask.CompletedTask;
+    }
+
+    private void FollowEvses()
+    {
+        if (!_network().IsHeld && Sent.UpdateSharing())
+        {
+            Own.Announce([]);
+        }
     }
 
     /// <summary>A sender finishes when its member leaves.</summary>
@@ -206,6 +213,7 @@ internal sealed class CardService : IAsyncDisposable
                 return await sender.CompareAsync(stop);
             }
 
+            FollowEvses();
             Task changed = Own.Changed;
 
             // The CPO accepts no card offline without a standing voucher, so that goes first.

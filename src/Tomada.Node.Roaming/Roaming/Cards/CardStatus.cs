@@ -16,7 +16,7 @@ internal sealed class CardStatus(
                where hasLists
                select new MemberCardsAnswer(
                    member.Value,
-                   Sent(member, sharedWith?.Contains(member.Value) ?? true),
+                   Sent(member, cards.Sent.IsShared(member)),
                    Received(member)),
         ]);
     }

@@ -81,11 +81,12 @@ internal sealed class OwnCards(Database database, TimeProvider wall)
     public bool Erase(string driver)
     {
         Remove(CardFilter.OfDriver(driver));
-        int erased = database.Write(db => db.Execute(
-            "UPDATE cards SET driver = NULL WHERE driver = ?1 AND is_removed = 1", driver));
-        database.Checkpoint();
-        return erased > 0;
+        return database.Write(db => db.Execute(
+            "UPDATE cards SET driver = NULL WHERE driver = ?1 AND is_removed = 1", driver)) > 0;
     }
+
+    /// <inheritdoc cref="Database.PurgeAsync"/>
+    public Task<string?> PurgeAsync() => database.PurgeAsync();
 
     /// <summary>Blocks a card within a write. Returns false if it was blocked already.</summary>
     public bool Block(SqliteConnection db, long number)

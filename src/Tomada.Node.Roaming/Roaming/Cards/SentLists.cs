@@ -15,7 +15,8 @@ internal sealed record SentList(
     long Stream, long Sent, long Acknowledged, long? EndedAt, long? ErasedAt);
 
 /// <summary>Stores with whom the company shares its list, and builds the pages for each.</summary>
-internal sealed class SentLists(Database database, CardAliases aliases, TimeProvider wall)
+internal sealed class SentLists(
+    Database database, CardAliases aliases, Func<CompanyId, bool> hasEvse, TimeProvider wall)
 {
     private const string NewStream =
         """
@@ -23,21 +24,16 @@ internal sealed class SentLists(Database database, CardAliases aliases, TimeProv
         begun = (SELECT last_change FROM settings)
         """;
 
-    private const string IsShared =
-        "(SELECT shared_with IS NULL OR instr(shared_with, cpo) > 0 FROM settings)";
-
     private const string EntryColumns =
         "number, added_at, change, id, is_removed, blocked_at, type, whitelist, expires_at";
 
-    /// <summary>The CPOs that get the list; null for all members.</summary>
-    public string[]? SharedWith => database
-        .Read(db => db.Select("SELECT shared_with FROM settings", row => row.TextOrNull(0))[0])
-        ?.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    /// <summary>The CPOs that get the list; null for all members that have an EVSE.</summary>
+    public string[]? SharedWith => database.Read(ReadChoice);
 
     public List<CompanyId> Cpos => database.Read(
         db => db.Select("SELECT cpo FROM sent_lists", row => CompanyId.Parse(row.GetString(0))));
 
-    /// <summary>Chooses the CPOs that get the list; null for all members.</summary>
+    /// <summary>Chooses the CPOs that get the list; null for all that have an EVSE.</summary>
     public void Share(IEnumerable<CompanyId>? cpos) => database.Write(db =>
     {
         db.Execute(
@@ -45,6 +41,13 @@ internal sealed class SentLists(Database database, CardAliases aliases, TimeProv
             CardTables.OrNull(cpos is null ? null : string.Join(' ', cpos.Distinct().Order())));
         return ApplySharing(db);
     });
+
+    public bool IsShared(CompanyId cpo) => IsShared(SharedWith, cpo);
+
+    /// <summary>Begins or ends the sharing with members that got their first EVSE, or lost their
+    /// last. Returns whether there was one.</summary>
+    public bool UpdateSharing() =>
+        database.Read(FindChanges).Count > 0 && database.Write(ApplySharing) > 0;
 
     /// <summary>Returns a CPO's position, and starts a stream for a new CPO.</summary>
     public SentList Open(CompanyId cpo) => database.Read(db => Find(db, cpo))
@@ -180,6 +183,10 @@ internal sealed class SentLists(Database database, CardAliases aliases, TimeProv
             row.NumberOrNull(4)),
         cpo.Value).SingleOrDefault();
 
+    private static string[]? ReadChoice(SqliteConnection db) =>
+        db.Select("SELECT shared_with FROM settings", row => row.TextOrNull(0))[0]
+            ?.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
     private static Row ReadRow(SqliteDataReader row)
     {
         CardState kept = row.IsDBNull(5) ? CardState.Valid : CardState.Blocked;
@@ -203,13 +210,25 @@ internal sealed class SentLists(Database database, CardAliases aliases, TimeProv
         (wall.GetUtcNow() - CardLimits.FreshFor).ToUnixTimeMilliseconds(),
         CardLimits.PageCardsMax)[0];
 
-    private int ApplySharing(SqliteConnection db) =>
-        db.Execute(
-            $"UPDATE sent_lists SET ended_at = ?1 WHERE ended_at IS NULL AND NOT {IsShared}",
-            wall.NowMs())
-        + db.Execute(
-            $"UPDATE sent_lists SET {NewStream}, ended_at = NULL, erased_at = NULL "
-            + $"WHERE ended_at IS NOT NULL AND {IsShared}");
+    private bool IsShared(string[]? chosen, CompanyId cpo) =>
+        chosen?.Contains(cpo.Value) ?? hasEvse(cpo);
+
+    /// <summary>Lists the CPOs whose sharing must begin or end.</summary>
+    private List<(CompanyId Cpo, bool HasEnded)> FindChanges(SqliteConnection db)
+    {
+        string[]? chosen = ReadChoice(db);
+        return db.Select(
+                "SELECT cpo, ended_at IS NOT NULL FROM sent_lists",
+                row => (Cpo: CompanyId.Parse(row.GetString(0)), HasEnded: row.GetBoolean(1)))
+            .FindAll(each => each.HasEnded == IsShared(chosen, each.Cpo));
+    }
+
+    private int ApplySharing(SqliteConnection db) => FindChanges(db).Sum(each => each.HasEnded
+        ? db.Execute(
+            $"UPDATE sent_lists SET {NewStream}, ended_at = NULL, erased_at = NULL WHERE cpo = ?1",
+            each.Cpo.Value)
+        : db.Execute(
+            "UPDATE sent_lists SET ended_at = ?2 WHERE cpo = ?1", each.Cpo.Value, wall.NowMs()));
 
     private ImmutableArray<ListEntry> ToEntries(CompanyId cpo, List<Row> rows) =>
     [

@@ -130,6 +130,18 @@ public sealed class CardImportTests : IAsyncDisposable
     }
 
     [Fact]
+    public void A_replaced_card_keeps_the_values_that_were_not_given()
+    {
+        OwnCardAnswer card = A.Add(new("CAFE01", "other", "1001", "ana", "2030-12-31", "never"));
+
+        Assert.Equal(card with { Label = "2" }, A.Add(new("CAFE01", Label: "2", Replace: true)));
+        Assert.Equal(1, ImportCsv(A, "id\nCAFE01", new(Replace: true)).Unchanged);
+        ImportCsv(A, "id,label\nCAFE01,\nCAFE02,3", new(Replace: true));
+        Assert.Equal(card with { Id = "CAFE01", Label = null }, All.First());
+        Assert.Null(A.Add(new("CAFE01", Driver: "", Replace: true)).Driver);
+    }
+
+    [Fact]
     public void The_earlier_whitelist_and_expiry_of_a_card_count_for_another_day()
     {
         ImportCsv(A, "id\nCAFE01");

@@ -287,6 +287,33 @@ public sealed class CardListTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task By_default_a_member_has_the_list_only_while_it_has_an_EVSE()
+    {
+        _world.WithoutEvse.Add(B.Self);
+        A.Add(new(Ana));
+        await SendAsync(A, B);
+        Assert.False(IsOnDisk(B, Ana));
+        Assert.Equal("NOT_SHARED", A.Status().Members[0].Sent.State);
+
+        _world.WithoutEvse.Clear();
+        Task woken = A.Own.Changed;
+        await A.TidyAsync(Stop);
+        Assert.True(woken.IsCompleted);
+        await SendAsync(A, B);
+        Assert.Null(A.Cards.Resolve(B.Self, B.Cards.Find(Ana)!.Alias)!.InvalidFrom);
+
+        _world.WithoutEvse.Add(B.Self);
+        await A.TidyAsync(Stop);
+        await SendAsync(A, B);
+        Assert.False(IsOnDisk(B, Ana));
+
+        A.Share([B.Self]);
+        await A.TidyAsync(Stop);
+        await SendAsync(A, B);
+        Assert.NotNull(B.Cards.Find(Ana));
+    }
+
+    [Fact]
     public async Task A_list_is_erased_when_sharing_ends_or_its_member_leaves()
     {
         A.Add(new(Ana));

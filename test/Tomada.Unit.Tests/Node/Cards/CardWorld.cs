@@ -25,6 +25,8 @@ internal sealed class CardWorld : IAsyncDisposable
     public List<CompanyId> Members { get; } =
         [CompanyId.Parse("br-aaa"), CompanyId.Parse("br-bbb"), CompanyId.Parse("br-ccc")];
 
+    public HashSet<CompanyId> WithoutEvse { get; } = [];
+
     /// <summary>When the members were restored. A service reads it when it first sends.</summary>
     public DateTimeOffset? RestoredAt { get; set; }
 
@@ -92,7 +94,8 @@ internal sealed class CardWorld : IAsyncDisposable
             CompanyId company = CompanyId.Parse(name);
             _services[name] = service = new CardService(
                 company, Directory.CreateDirectory(Path.Combine(_directory.Path, name)).FullName,
-                Calls.Join(company), () => new CardNetwork([.. Members], true, false, RestoredAt),
+                Calls.Join(company),
+                () => new([.. Members], true, false, RestoredAt, x => !WithoutEvse.Contains(x)),
                 Wall, Log, cardsMax);
         }
 
