@@ -90,10 +90,7 @@ public sealed record SubmitAnswer(
 /// <param name="Kind">`car` or `station`.</param>
 /// <param name="Id">The device ID.</param>
 /// <param name="Secret">The MQTT password or enrollment token. It is returned only once.</param>
-/// <param name="Warning">Present if a car without a credential has earlier trips.</param>
-public sealed record EnrolAnswer(
-    string Kind, string Id, string Secret,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Warning = null);
+public sealed record EnrolAnswer(string Kind, string Id, string Secret);
 
 /// <summary>A device's credential, without its secret.</summary>
 /// <param name="Kind">`car` or `station`.</param>

@@ -50,8 +50,11 @@ public sealed record ChargerKeyRequest(string Charger);
 /// <summary>A driver to add or rename.</summary>
 /// <param name="Name">The name that staff see. It never leaves this company.</param>
 /// <param name="Id">The car ID of the driver to rename. Omit it to add a driver.</param>
+/// <param name="Card">The ID of a new driver's card. If it is rejected, nothing is saved.</param>
+/// <param name="CardLabel">That card's name for staff, or the number printed on it.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record SaveDriverRequest(string Name, string? Id = null);
+public sealed record SaveDriverRequest(
+    string Name, string? Id = null, string? Card = null, string? CardLabel = null);
 
 /// <summary>A search for drivers.</summary>
 /// <param name="Text">A part of the name or ID. Case and accents are ignored.</param>
@@ -61,8 +64,10 @@ public sealed record ListDriversRequest(string? Text = null, string? Id = null);
 
 /// <summary>A driver who needs a sign-in link.</summary>
 /// <param name="Id">The driver's car ID.</param>
+/// <param name="SameDriver">Confirms that the link is for the person who made this driver's
+/// earlier trips. A driver who has trips or receipts but no credential needs it.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record DriverLinkRequest(string Id);
+public sealed record DriverLinkRequest(string Id, bool SameDriver = false);
 
 /// <summary>One of the company's drivers.</summary>
 /// <param name="Id">The car ID.</param>
@@ -71,7 +76,7 @@ public sealed record DriverLinkRequest(string Id);
 /// <param name="Cards">The number of the driver's cards.</param>
 public sealed record DriverAnswer(string Id, string? Name, string Access, int Cards);
 
-/// <summary>The first drivers that match a search, in the order of their IDs.</summary>
+/// <summary>The first drivers that match a search, in the order of their names.</summary>
 /// <param name="Drivers">The drivers.</param>
 /// <param name="Total">The number of all matches.</param>
 public sealed record DriverListAnswer(DriverAnswer[] Drivers, int Total);

@@ -10,6 +10,18 @@ internal static class CarLinkCommand
 {
     private const string Kind = "car/";
 
+    private const string Help =
+        """
+        Print a link that signs a driver in to the driver app.
+
+        The link is valid for a day and for one browser. Opening it replaces the car's previous
+        credential. On a terminal, the command also prints the link as a QR code.
+
+        Examples:
+          tomada car link --new "Ana Lima" --data aratu
+          tomada car link car/ana --data aratu --page https://aratu.example
+        """;
+
     public static Command Create()
     {
         Option<DirectoryInfo> data = Options.Data();
@@ -20,32 +32,37 @@ internal static class CarLinkCommand
                 + "which the node listens.",
             CustomParser = Options.Address,
         };
-        Argument<string> car = new("car")
+        Argument<string?> car = new("car")
         {
-            Description = "car/NAME, where NAME has 1 to 40 characters from a-z, 0-9 and '-'.",
+            Description = "car/ID, where ID has 1 to 40 characters from a-z, 0-9 and '-'. Required "
+                + "unless you use --new.",
+            Arity = ArgumentArity.ZeroOrOne,
             CustomParser = result => OptionValue.Parse(result, NameOf),
         };
-        Command command = new("link", """
-            Print a link that signs a driver in to the driver app.
-
-            The link is valid for a day and for one browser. Opening it replaces the car's previous
-            credential. On a terminal, the command also prints the link as a QR code.
-
-            Examples:
-              tomada car link car/ana --data aratu
-              tomada car link car/ana --data aratu --page https://aratu.example
-            """)
+        Option<string?> name = new("--new")
         {
-            data, car, page,
+            HelpName = "name",
+            Description = "Add a driver with this name and a random ID. Logs contain IDs, so only "
+                + "a name can be erased.",
         };
+        Option<bool> sameDriver = DeviceCommand.SameDriver();
+        Command command = new("link", Help) { data, car, name, sameDriver, page };
         command.SetAction(async (parsed, stop) =>
         {
-            (Uri link, string? warning) = await DriverLink.CreateAsync(
-                parsed.GetRequiredValue(data).FullName,
-                parsed.GetRequiredValue(car),
-                parsed.GetValue(page),
-                stop);
-            DeviceCommand.Warn(warning);
+            (string? known, string? added) = (parsed.GetValue(car), parsed.GetValue(name));
+            if ((known is null) == (added is null))
+            {
+                throw new UserException(ExitCodes.Usage, "Give either car/ID or --new NAME.");
+            }
+
+            (Uri link, string id) = await DriverLink.CreateAsync(
+                parsed.GetRequiredValue(data).FullName, added,
+                (known, parsed.GetValue(sameDriver)), parsed.GetValue(page), stop);
+            if (added is not null)
+            {
+                await Console.Error.WriteLineAsync($"Added the driver as {Kind}{id}.");
+            }
+
             Console.WriteLine(link);
             if (!Console.IsOutputRedirected)
             {

@@ -104,6 +104,7 @@ internal static class CompanyCommand
         Option<DirectoryInfo> data = Options.Data();
         Argument<string> kind = new("kind") { Description = "car or station." };
         Argument<string> id = new("id") { Description = "1 to 40 characters of a-z, 0-9 and '-'." };
+        Option<bool> sameDriver = DeviceCommand.SameDriver();
         Command command = new("add-device", """
             Enroll a car or charging station and print its secret.
 
@@ -112,14 +113,16 @@ internal static class CompanyCommand
             Example: tomada company add-device station posto-1 --data aratu
             """)
         {
-            data, kind, id,
+            data, kind, id, sameDriver,
         };
         command.SetAction(async (parsed, stop) =>
         {
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            EnrolAnswer answer = await control.EnrolAsync(
-                parsed.GetRequiredValue(kind), parsed.GetRequiredValue(id), stop);
+            EnrollDeviceRequest device = new(
+                parsed.GetRequiredValue(kind), parsed.GetRequiredValue(id),
+                parsed.GetValue(sameDriver));
+            EnrolAnswer answer = await control.EnrolAsync(device, stop);
             Console.WriteLine(answer.Secret);
             return ExitCodes.Passed;
         });

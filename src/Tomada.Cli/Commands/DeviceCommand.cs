@@ -36,9 +36,9 @@ internal static class DeviceCommand
         """
         Erase the node's personal data about a revoked car.
 
-        Deletes the car's messages, its driver's cards and the records that link it to its trips.
-        Revoke the car first, and wait until its trips have ended. The trips stay on the ledger
-        under pseudonyms.
+        Overwrites the driver's name and cards, the car's messages, and the records that link it to
+        its trips. Revoke the car first, and wait until its trips have ended. The trips stay on the
+        ledger under pseudonyms.
 
         Example: tomada device erase --data aratu car/ana
         """;
@@ -65,6 +65,7 @@ internal static class DeviceCommand
 
         A node does not start if keys/devices or keys/device-authority.pem is missing while devices
         are enrolled. Run this command on the stopped node only if no backup has the missing file.
+        A car with earlier trips then needs 'tomada device enrol --same-driver'.
 
         Example: tomada device reset-keys --data aratu
         """;
@@ -79,14 +80,10 @@ internal static class DeviceCommand
         ResetKeys(),
     };
 
-    /// <summary>Prints the node's warning about a new credential, if it has one.</summary>
-    public static void Warn(string? warning)
+    public static Option<bool> SameDriver() => new("--same-driver")
     {
-        if (warning is not null)
-        {
-            Console.Error.WriteLine($"tomada: warning: {warning}");
-        }
-    }
+        Description = "Confirm that a revoked car goes to the person who made its earlier trips.",
+    };
 
     private static Command ResetKeys()
     {
@@ -117,17 +114,18 @@ internal static class DeviceCommand
                 + "exchanges it for its own credential.",
         };
         (Option<DirectoryInfo> data, Argument<string> device) = Common();
-        Command command = new("enrol", EnrolHelp) { data, device, token };
+        Option<bool> sameDriver = SameDriver();
+        Command command = new("enrol", EnrolHelp) { data, device, token, sameDriver };
         command.Aliases.Add("enroll");
         command.SetAction(async (parsed, stop) =>
         {
             (string kind, string id) = Device(parsed.GetRequiredValue(device));
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            EnrollDeviceRequest request = new(kind, id, parsed.GetValue(sameDriver));
             EnrolAnswer answer = parsed.GetValue(token)
-                ? await control.TokenAsync(kind, id, stop)
-                : await control.EnrolAsync(kind, id, stop);
-            Warn(answer.Warning);
+                ? await control.TokenAsync(request, stop)
+                : await control.EnrolAsync(request, stop);
             Console.WriteLine(answer.Secret);
             return ExitCodes.Passed;
         });

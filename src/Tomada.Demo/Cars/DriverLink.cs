@@ -25,18 +25,21 @@ public static class DriverLink
 
     /// <summary>Asks a running node for a new link.</summary>
     /// <param name="directory">The node's data directory.</param>
-    /// <param name="car">The car's id.</param>
+    /// <param name="name">The name of a driver to add; null for an existing car ID.</param>
+    /// <param name="car">That car ID, and whether it is the same driver as before.</param>
     /// <param name="page">The node's public address; null to look it up.</param>
     /// <param name="stop">Stops waiting.</param>
-    /// <returns>The link, and the node's warning if it has one.</returns>
-    public static async Task<(Uri Link, string? Warning)> CreateAsync(
-        string directory, string car, Uri? page, CancellationToken stop)
+    /// <returns>The link, and the car's ID.</returns>
+    public static async Task<(Uri Link, string Car)> CreateAsync(
+        string directory, string? name, (string? Id, bool IsSameDriver) car, Uri? page,
+        CancellationToken stop)
     {
         Uri node = page ?? AddressOf(directory);
         using ControlClient control = ControlClient.Open(directory);
         StatusAnswer status = await control.StatusAsync(stop);
-        EnrolAnswer token = await control.TokenAsync("car", car, stop);
-        return (Of(node, CompanyId.Parse(status.Company), car, token.Secret), token.Warning);
+        string id = car.Id ?? (await control.SaveDriverAsync(new(name!), stop)).Id;
+        EnrolAnswer token = await control.TokenAsync(new("car", id, car.IsSameDriver), stop);
+        return (Of(node, CompanyId.Parse(status.Company), id, token.Secret), id);
     }
 
     /// <summary>The link as a QR code of half blocks, for a terminal.</summary>

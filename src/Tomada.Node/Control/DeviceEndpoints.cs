@@ -1,15 +1,19 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Setup;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
 using Tomada.Node.DriverApp;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
@@ -17,8 +21,11 @@ namespace Tomada.Node.Control;
 /// <summary>The routes behind <c>tomada device</c>.</summary>
 internal sealed class DeviceEndpoints(
     CompanyDevices devices, LedgerClient ledger, CardService cards, EmspService emsp,
-    DriverAppService driverApp)
+    DriverAppService driverApp, NodeStore store)
 {
+    /// <summary>Cars whose rows are deleted, while copies may remain on the disk.</summary>
+    private readonly ConcurrentDictionary<string, bool> _unfinished = [];
+
     private DeviceRegistry Registry => devices.Registry;
 
     public static void Map(ControlRoutes routes, Func<DeviceEndpoints> self)
@@ -43,33 +50,27 @@ internal sealed class DeviceEndpoints(
                 self().RevokeAsync(Note(device, context), device.Id));
         routes.Post(
             Route("/devices/erased", "eraseDevice", "Erase this node's data about a revoked car."),
-            async (DeviceRequest device, HttpContext context) =>
-            {
-                TextAnswer erased = await self().EraseAsync(
-                    Note(device, context), device.Id, context.RequestAborted);
-                await StaffGuard.EraseLogSubjectAsync(context);
-                return erased;
-            });
+            (DeviceRequest device, HttpContext context) =>
+                self().EraseAsync(Note(device, context), device.Id, context));
 
         void Post(
             string path, string name, string summary,
             Func<DeviceRegistry, DeviceKind, string, string> create) => routes.Post(
             Route(path, name, summary),
-            (DeviceRequest device, HttpContext context) =>
-                self().Enroll(Note(device, context), device.Id, create));
+            (EnrollDeviceRequest device, HttpContext context) =>
+                self().Enroll(Note(new(device.Kind, device.Id), context), device, create));
     }
 
     private EnrolAnswer Enroll(
-        DeviceKind kind, string id, Func<DeviceRegistry, DeviceKind, string, string> create)
+        DeviceKind kind, EnrollDeviceRequest device,
+        Func<DeviceRegistry, DeviceKind, string, string> create)
     {
-        bool isReused = kind == DeviceKind.Car
-            && Registry.LoginOf(new DeviceAddress(Registry.Company, kind, id)) is null
-            && (devices.TripsOf(id).Count > 0 || emsp.SessionsOf(id, 1).Count > 0);
-        string? warning = isReused
-            ? $"car/{id} had no credential, but has earlier trips or receipts, which its driver "
-                + "will see. If this is another person, revoke it again and choose another name."
-            : null;
-        return new(DeviceAddress.KindName(kind), id, create(Registry, kind, id), warning);
+        if (kind == DeviceKind.Car)
+        {
+            DriverEndpoints.RequireSameDriver(devices, emsp, device.Id, device.SameDriver);
+        }
+
+        return new(DeviceAddress.KindName(kind), device.Id, create(Registry, kind, device.Id));
     }
 
     private static ControlRoute Route(string path, string name, string summary) =>
@@ -113,7 +114,7 @@ internal sealed class DeviceEndpoints(
                 + "credential. Check the ID with 'tomada device list'.");
     }
 
-    private async Task<TextAnswer> EraseAsync(DeviceKind kind, string id, CancellationToken stop)
+    private async Task<TextAnswer> EraseAsync(DeviceKind kind, string id, HttpContext context)
     {
         if (kind != DeviceKind.Car)
         {
@@ -131,8 +132,12 @@ internal sealed class DeviceEndpoints(
             result = driverApp.Erase(id) ? Erasure.Done : result;
             registry.Names.Forget(id);
             bool hadCards = cards.Own.Erase(id);
-            bool hadSessions = await emsp.ForgetAsync(id, stop);
-            result = hadCards || hadSessions ? Erasure.Done : result;
+            bool hadSessions = await emsp.ForgetAsync(id, CancellationToken.None);
+            bool wasUnfinished = _unfinished.TryRemove(id, out _);
+            result = hadCards || hadSessions || wasUnfinished ? Erasure.Done : result;
+
+            // Also for an unknown car, because the last attempt may have been interrupted.
+            await PurgeAsync(id, context);
         }
 
         return result switch
@@ -149,6 +154,25 @@ internal sealed class DeviceEndpoints(
                 + "sessão em andamento. Tente novamente depois que ela terminar."),
             _ => throw new UnreachableException(result.ToString()),
         };
+    }
+
+    /// <summary>Removes the copies that deleting the rows has left in the node's files.</summary>
+    private async Task PurgeAsync(string id, HttpContext context)
+    {
+        await ChangeLog.ForgetKeysAsync(
+            store.Database, id, $"car/{id}", ledger.Wall, CancellationToken.None);
+        string?[] reasons = await Task.WhenAll(
+            store.Database.PurgeAsync(), cards.Own.PurgeAsync(), emsp.PurgeAsync(),
+            StaffGuard.EraseLogSubjectAsync(context));
+        if (reasons.FirstOrDefault(each => each is not null) is { } why)
+        {
+            _unfinished[id] = true;
+            throw ControlProblem.NotReady(
+                $"The driver is deleted, but a copy remains on the disk: {why} Then erase the "
+                + "driver again.",
+                "O motorista foi excluído, mas resta uma cópia no disco. Exclua-o de novo mais "
+                + $"tarde. Detalhe técnico: {why}");
+        }
     }
 
     private static bool IsActive(LedgerState state, TripId trip) =>

@@ -217,7 +217,9 @@ internal sealed class CompanyDevices(WorkloadSite site, Staff staff, string fold
     private async Task<LinkOptions> EnrollAsync(DeviceKind kind, string id, CancellationToken stop)
     {
         EnrolAnswer enrolled = await site.RetryAsync(
-            (control, late) => control.EnrolAsync(DeviceAddress.KindName(kind), id, late), stop);
+            (control, late) => control.EnrolAsync(
+                new(DeviceAddress.KindName(kind), id, SameDriver: true), late),
+            stop);
         return new LinkOptions
         {
             Address = new DeviceAddress(site.Id, kind, id),

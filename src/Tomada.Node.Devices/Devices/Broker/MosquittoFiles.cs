@@ -24,6 +24,9 @@ public sealed class MosquittoFiles
     internal const string Certificates = "certificates";
     private const string Good = "good";
     private const string Revoked = "revoked";
+
+    // A revoked certificate needs only its serial number, and its driver may be erased.
+    private const string Nobody = "-";
     private const int SaltSize = 12;
     private const int HashSize = 64;
 
@@ -90,7 +93,7 @@ public sealed class MosquittoFiles
             }
 
             foreach (string gone in _certificates.Values.Select(each => each.User)
-                .Except(byCertificate).ToArray())
+                .Except(byCertificate.Append(Nobody)).ToArray())
             {
                 Revoke(gone);
             }
@@ -165,9 +168,9 @@ public sealed class MosquittoFiles
     private void Revoke(string user)
     {
         foreach (Issued each in _certificates.Values
-            .Where(each => each.User == user && each.State == Good).ToArray())
+            .Where(each => each.User == user).ToArray())
         {
-            _certificates[each.Serial] = each with { State = Revoked };
+            _certificates[each.Serial] = each with { State = Revoked, User = Nobody };
         }
     }
 

@@ -124,6 +124,24 @@ internal sealed class ChangeLog : IDisposable
         }
     }
 
+    /// <summary>
+    /// Deletes the changes up to the last one whose key is one of an erased driver's names. Readers
+    /// first get time to ship them. One that is further behind then needs a full copy.
+    /// </summary>
+    public static async Task ForgetKeysAsync(
+        Database file, string id, string user, TimeProvider wall, CancellationToken stop)
+    {
+        long last = file.Read(db => Count(db) == 0 ? 0 : db.Number(
+            "SELECT ifnull(max(number), 0) FROM shipping_changes "
+            + "WHERE ?1 IN (k1, k2, k3, k4) OR ?2 IN (k1, k2, k3, k4)",
+            id, user));
+        if (last > 0)
+        {
+            await Task.Delay(ShippingLimits.ErasedKeysKept, wall, stop);
+            await file.WriteAsync(db => db.RunScript(ForgetUpTo(last)));
+        }
+    }
+
     /// <summary>Starts recording. A full copy must follow, unless the reader can resume.</summary>
     /// <param name="changesMax">The number of changes to keep.</param>
     /// <param name="now">The wall time.</param>
@@ -164,7 +182,7 @@ internal sealed class ChangeLog : IDisposable
     }
 
     /// <summary>
-    /// Deletes old keys, which can name an erased driver. Call it before each <see cref="Write"/>.
+    /// Deletes old keys, which can be IDs of cards. Call it before each <see cref="Write"/>.
     /// The newer keys stay for a reader that is away, and the stored mark separates the two.
     /// </summary>
     public void ForgetOld(DateTimeOffset now)

@@ -63,6 +63,10 @@ public static class ShippingLimits
     /// </summary>
     public static readonly TimeSpan ChangeAge = TimeSpan.FromHours(24);
 
+    /// <summary>How long an erasure waits until its deletions are shipped. A target or standby
+    /// that is further behind gets a full copy.</summary>
+    public static readonly TimeSpan ErasedKeysKept = TimeSpan.FromSeconds(3);
+
     /// <summary>The pause between two shipments.</summary>
     public static readonly TimeSpan Period = TimeSpan.FromSeconds(1);
 

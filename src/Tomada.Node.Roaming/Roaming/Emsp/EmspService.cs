@@ -208,6 +208,9 @@ internal sealed partial class EmspService : IAsyncDisposable
     public Task<bool> ForgetAsync(string driver, CancellationToken ct) =>
         _store.WriteAsync(rows => rows.Forget(driver) > 0, ct);
 
+    /// <inheritdoc cref="EmspStore.PurgeAsync"/>
+    public Task<string?> PurgeAsync() => _store.PurgeAsync();
+
     /// <summary>Tries a holder's early ad hoc start. If it fails, the start waits for its window.
     /// </summary>
     public async Task<(OrderResult Result, Digest? Authorization)> StartAsync(

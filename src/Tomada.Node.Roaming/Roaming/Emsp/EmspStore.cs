@@ -43,6 +43,9 @@ internal sealed class EmspStore : IDisposable
     /// <summary>Completes when the next batch of writes is on disk.</summary>
     public Task Written => Volatile.Read(ref _written).Task;
 
+    /// <inheritdoc cref="Database.PurgeAsync"/>
+    public Task<string?> PurgeAsync() => _database.PurgeAsync();
+
     /// <inheritdoc cref="Database.Failed"/>
     public Task Failed => _database.Failed;
 

@@ -8,7 +8,7 @@ using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
 using Tomada.Node.Evses;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Primitives;
+using Tomada.Node.Roaming.Emsp;
 
 namespace Tomada.Node.Control.Setup;
 
@@ -17,10 +17,10 @@ namespace Tomada.Node.Control.Setup;
 /// travel only in bodies, because URLs are often logged.
 /// </summary>
 internal sealed class DriverEndpoints(
-    CompanyDevices devices, CardService cardService, NodeConfig config, PublicSite site)
+    CompanyDevices devices, CardService cardService, EmspService emsp, NodeConfig config,
+    PublicSite site)
 {
-    private const int SuffixLength = 6;
-    private const int StemMax = IdRules.NameMax - SuffixLength - 1;
+    private const int IdDigits = 12;
 
     public static void Map(ControlRoutes routes, Func<DriverEndpoints> self)
     {
@@ -48,6 +48,7 @@ internal sealed class DriverEndpoints(
         string id = Require(ReadAll(), request.Id).Id;
         Uri page = config.Page is { } own ? new Uri(own.ToString()) : site.Explorer;
         StaffGuard.SetLogSubject(context, $"car/{id}");
+        RequireSameDriver(devices, emsp, id, request.SameDriver);
         string token = devices.Registry.IssueToken(DeviceKind.Car, id);
         return new TextAnswer($"{page}drive#/link/{config.Company}/{id}/{token}");
     }
@@ -60,7 +61,8 @@ internal sealed class DriverEndpoints(
             .. ReadAll().Values
                 .Where(each => request.Id is null || each.Id == request.Id)
                 .Where(each => matches($"{each.Name} {each.Id}"))
-                .OrderBy(each => each.Id, StringComparer.Ordinal),
+                .OrderBy(each => SearchWords.Fold(each.Name ?? each.Id), StringComparer.Ordinal)
+                .ThenBy(each => each.Id, StringComparer.Ordinal),
         ];
         return new DriverListAnswer([.. found.Take(SetupLimits.DriversShownMax)], found.Length);
     }
@@ -77,31 +79,64 @@ internal sealed class DriverEndpoints(
                 + "caracteres em uma linha.");
         }
 
+        if (request is not ({ Card: null, CardLabel: null } or { Card: not null, Id: null }))
+        {
+            throw ControlProblem.BadRequest(
+                "Send 'card' only for a new driver, and 'cardLabel' only with 'card'.");
+        }
+
         Dictionary<string, DriverAnswer> all = ReadAll();
         DriverAnswer driver = request.Id is { } id
             ? Require(all, id)
-            : new DriverAnswer(NewId(name, all.ContainsKey), null, "NONE", 0);
+            : new DriverAnswer(NewId(all.ContainsKey), null, "NONE", 0);
+
+        // The card goes first, because only it can be rejected.
+        if (request.Card is { } card)
+        {
+            AddCardRequest first = new(card, Label: request.CardLabel, Driver: driver.Id);
+            CardEndpoints.Run(() => cardService.Add(first));
+            driver = driver with { Cards = 1 };
+        }
+
         StaffGuard.SetLogSubject(context, $"car/{driver.Id}");
         devices.Registry.Names.Set((driver.Id, name));
         return driver with { Name = name };
     }
 
-    /// <summary>
-    /// Derives an ID from the first name, because logs contain IDs. The random suffix keeps a new
-    /// driver from inheriting the history of a revoked car with the same name.
-    /// </summary>
-    public static string NewId(string name, Func<string, bool> isTaken)
+    /// <summary>Returns a random ID. Logs contain IDs, and no erasure reaches them.</summary>
+    public static string NewId(Func<string, bool> isTaken)
     {
-        string stem = string.Concat(
-            SearchText.Fold(name).Split(' ')[0].Where(char.IsAsciiLetterOrDigit).Take(StemMax));
         while (true)
         {
-            string suffix = RandomNumberGenerator.GetHexString(SuffixLength, lowercase: true);
-            string id = $"{(stem.Length > 0 ? stem : "driver")}-{suffix}";
+            // The prefix keeps spreadsheets from reading the ID as a number.
+            string id = "d-" + RandomNumberGenerator.GetHexString(IdDigits, lowercase: true);
             if (!isTaken(id))
             {
                 return id;
             }
+        }
+    }
+
+    /// <summary>Returns whether a car ID has trips or receipts that its driver can see.</summary>
+    public static bool HasHistory(CompanyDevices devices, EmspService emsp, string id) =>
+        devices.TripsOf(id).Count > 0 || emsp.SessionsOf(id, 1).Count > 0;
+
+    /// <summary>Keeps a revoked car's history from going to another person by mistake.</summary>
+    public static void RequireSameDriver(
+        CompanyDevices devices, EmspService emsp, string id, bool isConfirmed)
+    {
+        DeviceRegistry registry = devices.Registry;
+        if (!isConfirmed
+            && !registry.IsEnrolled(new DeviceAddress(registry.Company, DeviceKind.Car, id))
+            && HasHistory(devices, emsp, id))
+        {
+            throw ControlProblem.Unprocessable(
+                $"car/{id} has earlier trips or receipts, which the new credential would show. "
+                + "For another person, choose another ID. Otherwise, confirm that it is the same "
+                + "driver (--same-driver).",
+                $"car/{id} tem viagens ou recibos anteriores, que a nova credencial mostraria. "
+                + "Para outra pessoa, escolha outro ID. Caso contrário, confirme que é o mesmo "
+                + "motorista.");
         }
     }
 

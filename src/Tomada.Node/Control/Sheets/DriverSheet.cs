@@ -12,6 +12,7 @@ internal sealed class DriverSheet
 {
     private readonly SheetReport _report;
     private readonly bool _maySetPlans;
+    private readonly Func<string, bool> _hasHistory;
     private readonly Dictionary<string, DriverAnswer> _known;
     private readonly ILookup<string, DriverAnswer> _byName;
     private readonly string[] _planNames;
@@ -19,9 +20,10 @@ internal sealed class DriverSheet
     private readonly Dictionary<string, int> _lineOf = [];
 
     public DriverSheet(
-        Sheet sheet, SheetReport report, DriverAppService app, TimeZoneInfo zone, bool maySetPlans)
+        Sheet sheet, SheetReport report, DriverAppService app, TimeZoneInfo zone, bool maySetPlans,
+        Func<string, bool> hasHistory)
     {
-        (_report, _maySetPlans) = (report, maySetPlans);
+        (_report, _maySetPlans, _hasHistory) = (report, maySetPlans, hasHistory);
         _known = DriverEndpoints.ReadAll(app.Registry, app.Cards);
         _byName = _known.Values.ToLookup(each => SheetColumn.KeyOf(each.Name ?? each.Id));
         _planNames = [.. app.Emsp.Plans.Read(rows => rows.List()).Select(each => each.Name)];
@@ -58,6 +60,13 @@ internal sealed class DriverSheet
         }
 
         DriverAnswer? known = _known.GetValueOrDefault(id);
+        if (known is null && !idCell.IsEmpty && _hasHistory(id))
+        {
+            throw idCell.Invalid(
+                "This ID has the trips of a former driver. Use another ID, or leave it empty.",
+                "Este ID tem as viagens de um antigo motorista. Use outro ou deixe em branco.");
+        }
+
         SheetCell nameCell = SheetCell.Shared(rows, DriverColumns.Name);
         string name = nameCell.Text(SetupLimits.DriverNameMax) ?? known?.Name ?? known?.Id
             ?? throw nameCell.Missing();
@@ -114,8 +123,7 @@ internal sealed class DriverSheet
         DriverAnswer[] namesakes = [.. _byName[name.Key]];
         if (namesakes.Length == 0)
         {
-            return DriverEndpoints.NewId(
-                name.Value, id => _known.ContainsKey(id) || _lineOf.ContainsKey(id));
+            return DriverEndpoints.NewId(id => _known.ContainsKey(id) || _lineOf.ContainsKey(id));
         }
 
         SheetCell card = rows[0][DriverColumns.Card];

@@ -9,6 +9,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chargers;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Setup;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
 using Tomada.Node.DriverApp;
@@ -142,7 +143,8 @@ internal sealed class SheetEndpoints(
 
     private DriverSheet CompareDrivers(Sheet sheet, SheetReport report, HttpContext context) => new(
         sheet, report, app, ledger.Wall.LocalTimeZone,
-        StaffGuard.CallerOf(context).HasAny(StaffRole.Money));
+        StaffGuard.CallerOf(context).HasAny(StaffRole.Money),
+        id => DriverEndpoints.HasHistory(devices, app.Emsp, id));
 
     private SheetImportAnswer ImportDrivers(Sheet sheet, ImportRun run, HttpContext context)
     {

@@ -160,11 +160,11 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
         await request;
     }
 
-    private async Task EraseAsync(string subject)
+    private async Task<string?> EraseAsync(string subject)
     {
         await database.WriteAsync(connection => connection.Execute(
             "UPDATE audit_log SET subject = ?2 WHERE subject = ?1", subject, Erased));
-        await database.CheckpointAsync();
+        return await database.PurgeAsync();
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The audit log is incomplete. {Why}")]
@@ -214,7 +214,8 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
         }
 
         /// <summary>Removes the subject from this entry and from all earlier ones.</summary>
-        public Task EraseSubjectAsync()
+        /// <inheritdoc cref="Database.PurgeAsync" path="/returns"/>
+        public Task<string?> EraseSubjectAsync()
         {
             string subject = Subject!;
             Subject = Erased;

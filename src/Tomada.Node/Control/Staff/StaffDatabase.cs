@@ -77,6 +77,9 @@ internal sealed class StaffDatabase : IAsyncDisposable
         return true;
     });
 
+    /// <inheritdoc cref="Database.PurgeAsync"/>
+    public Task<string?> PurgeAsync() => _database.PurgeAsync();
+
     public async ValueTask DisposeAsync()
     {
         await _writes.CloseAsync();

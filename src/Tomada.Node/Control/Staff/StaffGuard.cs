@@ -34,7 +34,7 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
         context.Features.Get<AuditLog.Entry>()?.SetTransaction(subject);
 
     /// <summary>Removes the subject of this request from every entry of the audit log.</summary>
-    public static Task EraseLogSubjectAsync(HttpContext context) =>
+    public static Task<string?> EraseLogSubjectAsync(HttpContext context) =>
         context.Features.Get<AuditLog.Entry>()!.EraseSubjectAsync();
 
     /// <exception cref="ControlProblemException">The caller has none of the roles.</exception>

@@ -157,7 +157,7 @@ public sealed class SetupRouteTests : IAsyncLifetime
     public async Task A_driver_has_a_name_until_the_car_is_erased()
     {
         DriverAnswer added = await _setup.SaveDriverAsync(new(" João da Conceição "), Stop);
-        Assert.Matches("^joao-[0-9a-f]{6}$", added.Id);
+        Assert.Matches("^d-[0-9a-f]{12}$", added.Id);
         await _setup.SaveDriverAsync(new("João da Silva"), Stop);
         await _control.AddCardAsync(new("04A1B2C3", Driver: added.Id), Stop);
         TextAnswer link = await _setup.DriverLinkAsync(new(added.Id), Stop);
@@ -172,6 +172,25 @@ public sealed class SetupRouteTests : IAsyncLifetime
         await _control.EraseAsync("car", added.Id, Stop);
         Assert.Equal(
             "João da Silva", Assert.Single((await _setup.DriversAsync(new(), Stop)).Drivers).Name);
+    }
+
+    [Fact]
+    public async Task A_new_driver_is_saved_with_the_card_or_not_at_all()
+    {
+        DriverAnswer ana = await _setup.SaveDriverAsync(new("Ana", null, "04A1B2C3", "1"), Stop);
+
+        UserException taken = await Assert.ThrowsAsync<UserException>(
+            () => _setup.SaveDriverAsync(new("Bia", Card: "04:a1:b2:c3"), Stop));
+        Assert.Contains("already registered as card 1", taken.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("--", taken.Message, StringComparison.Ordinal);
+        await _node.CallAsync("POST /drivers", """{"name":"Bia","card":" "}""", 400);
+        await _node.CallAsync("POST /drivers", """{"name":" ","card":"04A1B2C4"}""", 400);
+        await _node.CallAsync("POST /drivers", """{"name":"Bia","cardLabel":"2"}""", 400);
+
+        Assert.Equal(
+            [new DriverAnswer(ana.Id, "Ana", "NONE", 1)],
+            (await _setup.DriversAsync(new(), Stop)).Drivers);
+        Assert.Equal(1, (await _control.CardStatusAsync(Stop)).Cards);
     }
 
     [Fact]

@@ -337,10 +337,14 @@ public class RestrictedAuditTests
         Assert.Equal("", await LinkAsync("ana"));
         await world.Network.B.Control.RevokeAsync("car", "ana", Stop);
         Assert.Contains("earlier trips", await LinkAsync("ana"), StringComparison.Ordinal);
+        Assert.DoesNotContain(await world.Network.B.Control.DevicesAsync(Stop), x => x.Id == "ana");
         Assert.Equal("", await LinkAsync("caio"));
+        Assert.Equal("", await LinkAsync("ana", "--same-driver"));
 
-        async Task<string> LinkAsync(string car) => (await InProcessCommand.RunAsync(
-            ["car", "link", $"car/{car}", "--data", world.Network.B.DataDirectory], Stop)).Errors;
+        async Task<string> LinkAsync(string car, params string[] more) =>
+            (await InProcessCommand.RunAsync(
+                ["car", "link", $"car/{car}", "--data", world.Network.B.DataDirectory, .. more],
+                Stop)).Errors;
     }
 
     /// <summary>A follower holds no key, so it checks tokens with the ledger alone.</summary>

@@ -146,6 +146,7 @@ charge() {
   vote --clock-factor 1
   rejected 'code' tomada car plug br-aaa/posto-1-1 0123456789ABCDEFGHJK --cables cables "${a[@]}"
   ok 'http' tomada car link car/car-1 "${b[@]}"
+  ok '/d-[0-9a-f]{12}/' tomada car link --new 'Ana Lima' "${b[@]}"
   ok 'kWh' tomada trip explain "$trip" --json story.json "${b[@]}"
   ok '"state": "COMPLETED"' cat story.json
   ok 'posto-1-1' tomada trip timeline "$trip" --json timeline.json "${b[@]}"

@@ -337,6 +337,34 @@ public sealed class ShippingTests : IAsyncDisposable
             db.Number("SELECT count(*) FROM shipping_changes WHERE k1 = ?1", $"car/{Car}")));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_erasure_forgets_its_keys_and_still_reaches_the_target(bool isInTime)
+    {
+        const string Car = "ana-souza";
+        _node.Registry.Enroll(DeviceKind.Car, Car);
+        _node.Ship();
+        var backup = _node.BackUp();
+        _node.Registry.Revoke(DeviceKind.Car, Car);
+        _node.Registry.Erase(Car, _ => false);
+        if (isInTime)
+        {
+            _node.Ship();
+        }
+
+        Task forgotten = ChangeLog.ForgetKeysAsync(
+            _node.Store.Database, Car, $"car/{Car}", _node.Wall,
+            TestContext.Current.CancellationToken);
+        _node.Wall.Advance(ShippingLimits.ErasedKeysKept);
+        await forgotten;
+        Assert.Equal(0, _node.Store.Read(db =>
+            db.Number("SELECT count(*) FROM shipping_changes WHERE k1 = ?1", $"car/{Car}")));
+        _node.Ship();
+        _node.Replay(backup);
+        Assert.Equal(ShippingNode.Dump(_node.Data), ShippingNode.Dump(backup.Folder));
+    }
+
     [Fact]
     public void A_suspended_device_needs_a_confirmation_or_a_new_credential()
     {

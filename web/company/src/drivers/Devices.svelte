@@ -20,12 +20,13 @@
   type Device = Schemas['Device'];
   const devices = resource(readMqttStations);
 
-  const form = $state({ kind: 'station', id: '' });
+  const form = $state({ kind: 'station', id: '', sameDriver: false });
   let token = $state.raw<Schemas['Enrol'] | null>(null);
 
   async function enroll() {
     token = await control.post('/devices/tokens', form);
     form.id = '';
+    form.sameDriver = false;
     devices.refresh();
   }
 
@@ -66,6 +67,12 @@
       />
       <small>{$t('device.id.hint')}</small>
     </label>
+    {#if form.kind === 'car'}
+      <label>
+        <input type="checkbox" bind:checked={form.sameDriver} />
+        {$t('device.sameDriver')}
+      </label>
+    {/if}
   </Action>
 </div>
 <Loaded from={devices}>

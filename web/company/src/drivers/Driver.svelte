@@ -36,7 +36,8 @@
   }
 
   async function invite() {
-    url = await createLink(id);
+    // The dialog has said whose history the link opens.
+    url = await createLink(id, true);
     found.refresh();
   }
 
@@ -104,7 +105,7 @@
           </div>
           <Action
             label={$t('link.create')}
-            meaning={$t('link.means')}
+            meaning={$t('link.means', { name: title })}
             needs="operate"
             act={invite}
             icon={QrCode}

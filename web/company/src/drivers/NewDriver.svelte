@@ -11,15 +11,14 @@
 
   let name = $state('');
   let card = $state({ id: '', label: '' });
-  /** Kept if a later step fails, so that a retry does not add the driver twice. */
+  /** Kept if the link fails, so that a retry does not add the driver twice. */
   let id = $state<string>();
   let url = $state<string>();
 
   async function save() {
-    ({ id } = await control.post('/drivers', { name, id }));
-    if (card.id.trim() !== '') {
-      await control.post('/cards', { id: card.id, label: card.label.trim() || null, driver: id });
-    }
+    const first = id === undefined && card.id.trim() !== ''
+      ? { card: card.id, cardLabel: card.label } : {};
+    ({ id } = await control.post('/drivers', { name, id, ...first }));
     url = await createLink(id);
   }
 </script>

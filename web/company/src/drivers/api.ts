@@ -12,8 +12,8 @@ export const readPlans = async (signal: AbortSignal): Promise<Plan[]> =>
 export const findDrivers = (search: { text?: string; id?: string }) =>
   control.post('/drivers/search', search);
 
-export const createLink = async (id: string): Promise<string> =>
-  (await control.post('/drivers/links', { id })).text;
+export const createLink = async (id: string, sameDriver = false): Promise<string> =>
+  (await control.post('/drivers/links', { id, sameDriver })).text;
 
 export const accessOf = ({ access }: Driver) => access as 'SIGNED_IN' | 'INVITED' | 'NONE';
 

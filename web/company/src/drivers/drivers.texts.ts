@@ -48,9 +48,10 @@ export const t = texts({
   link: ['Sign-in link', 'Link de acesso'],
   'link.create': ['Create sign-in link', 'Gerar link de acesso'],
   'link.means': [
-    'The link replaces any earlier one. Once it is used, the driver’s other phones are signed out.',
-    'O link substitui os anteriores. Quando ele for usado, os outros celulares do motorista '
-      + 'serão desconectados.',
+    'Give the link only to {name}, because it shows their trips and receipts. It replaces any '
+      + 'earlier one. Once it is used, the driver’s other phones are signed out.',
+    'Entregue o link apenas a {name}, pois ele mostra suas viagens e recibos. Ele substitui os '
+      + 'anteriores. Quando for usado, os outros celulares do motorista serão desconectados.',
   ],
   'link.qr': ['QR code of the sign-in link', 'QR code do link de acesso'],
   'link.how': [
@@ -130,6 +131,10 @@ export const t = texts({
   'device.id.hint': [
     'Lowercase letters, digits and hyphens.',
     'Letras minúsculas, números e hifens.',
+  ],
+  'device.sameDriver': [
+    'This ID was used before, by the same driver',
+    'Este ID já foi usado, pelo mesmo motorista',
   ],
   'device.kind': ['Type', 'Tipo'],
   'device.station': ['Charging station', 'Estação de recarga'],
