@@ -3906,7 +3906,7 @@ export interface components {
             /** @description ALLOWED_OFFLINE (the default) lets a CPO accept the card while this node is unreachable. NEVER does not. */
             whitelist?: string;
             /**
-             * @description Whether these values replace those of a known card.
+             * @description Whether these values replace those of a known card. It keeps the values that are omitted, and an empty text restores a default.
              * @default false
              */
             replace?: boolean;
@@ -3928,7 +3928,7 @@ export interface components {
              */
             meterKwh?: boolean;
             /**
-             * @description Whether it keeps its current password.
+             * @description Whether it keeps its password even if the request has no other setting and the same EVSEs. Such a request otherwise replaces the password.
              * @default false
              */
             keepPassword?: boolean;
@@ -3946,10 +3946,15 @@ export interface components {
              * @description The grid phase, 1 to 3, of a single-phase station, or 0 if it is unknown. Null keeps the current setting.
              */
             gridPhase?: number;
-            /** @description The password that it already has. Null creates a new one. */
+            /** @description The password that it already has. A new station otherwise gets a random one. */
             password?: string;
             /** @description Whether it gets the company's cards, to accept them while it is offline. Null keeps the current setting, which is off for a new station. */
             localList?: boolean;
+            /**
+             * @description Whether a known station gets a new password.
+             * @default false
+             */
+            newPassword?: boolean;
         };
         /** @description Adds a connection. With a URL and a token, the node starts the handshake. */
         AddOcpiRequest: {
@@ -4443,7 +4448,7 @@ export interface components {
             cards: number;
             /** @description False until the network is upgraded to edition 3. */
             hasLists: boolean;
-            /** @description The members that get the company's list; null for all. */
+            /** @description The members that get the company's list; null for all that have an EVSE. */
             sharedWith: null | string[];
             /** @description The other members. */
             members: components["schemas"]["MemberCards"][];
@@ -5159,8 +5164,13 @@ export interface components {
         DriverLinkRequest: {
             /** @description The driver's car ID. */
             id: string;
+            /**
+             * @description Confirms that the link is for the person who made this driver's earlier trips. A driver who has trips or receipts but no credential needs it.
+             * @default false
+             */
+            sameDriver?: boolean;
         };
-        /** @description The first drivers that match a search, in the order of their IDs. */
+        /** @description The first drivers that match a search, in the order of their names. */
         DriverList: {
             /** @description The drivers. */
             drivers: components["schemas"]["Driver"][];
@@ -5261,8 +5271,18 @@ export interface components {
             id: string;
             /** @description The MQTT password or enrollment token. It is returned only once. */
             secret: string;
-            /** @description Present if a car without a credential has earlier trips. */
-            warning?: string;
+        };
+        /** @description A car or charging station that gets a credential. */
+        EnrollDeviceRequest: {
+            /** @description `car` or `station`. */
+            kind: string;
+            /** @description 1 to 40 characters of a-z, 0-9 and `-`. */
+            id: string;
+            /**
+             * @description Confirms that the credential is for the person who made this car's earlier trips. A car that has trips or receipts but no credential needs it.
+             * @default false
+             */
+            sameDriver?: boolean;
         };
         /** @description The cost of typical charging sessions under a tariff. */
         Estimate: {
@@ -8190,13 +8210,12 @@ export interface components {
             limitW: number;
             /**
              * Format: int32
-             * @description The grid voltage from phase to neutral, in V. It converts the limit for stations that need amperes.
-             * @default 230
+             * @description The grid voltage from phase to neutral, in V. It converts the limit for stations that need amperes. Null keeps the current value, which is 230 for a new limit.
              */
             voltageV?: number;
             /**
              * Format: int32
-             * @description The limit of each phase, in A. Null gives each phase a third of the power.
+             * @description The limit of each phase, in A. Null keeps the current value. A new limit without it gives each phase a third of the power.
              */
             phaseA?: number;
         };
@@ -8864,6 +8883,10 @@ export interface components {
             name: string;
             /** @description The car ID of the driver to rename. Omit it to add a driver. */
             id?: string;
+            /** @description The ID of a new driver's card. If it is rejected, nothing is saved. */
+            card?: string;
+            /** @description That card's name for staff, or the number printed on it. */
+            cardLabel?: string;
         };
         /** @description Creates a plan, or replaces its rules for later sessions and reservations. */
         SavePlanRequest: {
@@ -9163,7 +9186,7 @@ export interface components {
         /** @description The members that get the company's card list. */
         ShareCardsRequest: {
             /**
-             * @description True for all present and future members.
+             * @description True for every member, as soon as it has an EVSE.
              * @default false
              */
             all?: boolean;
@@ -13056,7 +13079,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["DeviceRequest"];
+                "application/json": components["schemas"]["EnrollDeviceRequest"];
             };
         };
         responses: {
@@ -13104,7 +13127,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["DeviceRequest"];
+                "application/json": components["schemas"]["EnrollDeviceRequest"];
             };
         };
         responses: {
