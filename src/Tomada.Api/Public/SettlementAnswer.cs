@@ -42,7 +42,8 @@ public sealed record DebtAnswer(CompanyId From, CompanyId To, Money Amount);
 
 /// <summary>An amount that a period netted between two companies.</summary>
 /// <param name="Kind">`CDR`, `NO_SHOW` or `PENALTY`: the kind of the charge.</param>
-/// <param name="Id">The id of the CDR, or of the leg for a no-show fee or a penalty.</param>
+/// <param name="Id">The id of the CDR, or of the leg for a no-show fee or a penalty. Empty
+/// while its trip is withheld.</param>
 /// <param name="From">The company that owes the amount.</param>
 /// <param name="To">The company that is owed the amount.</param>
 /// <param name="Amount">The netted amount. It is never negative.</param>

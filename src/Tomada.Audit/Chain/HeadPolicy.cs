@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Transparency;
@@ -10,11 +11,19 @@ internal static class HeadPolicy
 {
     /// <summary>The policy of these members (C2SP tlog-policy).</summary>
     public static TlogPolicy Of(
-        Digest network, ImmutableSortedDictionary<CompanyId, MemberRecord> members) =>
+        Digest network, ImmutableSortedDictionary<CompanyId, MemberRecord> members,
+        int? needed = null) =>
         TlogPolicy.OfCompanies(
             Checkpoint.OriginOf(network),
             [.. members.Select(each => KeyValuePair.Create(each.Key, each.Value.IdentityKey))],
-            Governance.QuorumOf(members.Count));
+            needed ?? Governance.QuorumOf(members.Count));
+
+    /// <summary>Returns whether more known members cosigned than may be Byzantine.</summary>
+    public static bool HasHonestSigner(
+        ChainReader chain, MirrorHead head, VerifySignature verify) =>
+        Of(head.Genesis.NetworkId, chain.Trail.Members,
+            Quorum.Faults(chain.Trail.Members.Count) + 1)
+            .TryAccept(head.Note, verify, out _, out _);
 
     /// <summary>
     /// Why the members before the last block and those after it both do not stand behind the head;

@@ -85,8 +85,10 @@ public static class ExportCheck
             }
         }
 
+        long skipped = 0;
         while (lines.Row is not null && lines.Index >= part.Head.Size && lines.Index < part.To)
         {
+            skipped++;
             lines.Next();
         }
 
@@ -94,6 +96,7 @@ public static class ExportCheck
         if (part.To > part.Head.Size)
         {
             findings.Note("Rows of withheld entries and a manifest's totals are not checked.");
+            findings.Count("unchecked", skipped, "rows");
         }
         else if (part.Manifest is { } manifest)
         {

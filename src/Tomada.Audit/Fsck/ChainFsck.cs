@@ -68,7 +68,8 @@ public static class ChainFsck
             findings.Add(FindingClass.Cosignature, $"checkpoint: {refusal.Why}");
         }
 
-        if (!chain.EndsWithSeal || HeadPolicy.Refuse(chain, head, verify) is not { } finding)
+        if ((!chain.EndsWithSeal && head.Size > 0)
+            || HeadPolicy.Refuse(chain, head, verify) is not { } finding)
         {
             return;
         }
@@ -77,12 +78,19 @@ public static class ChainFsck
         {
             findings.Add(finding);
         }
-        else
+        else if (policy is null && !HeadPolicy.HasHonestSigner(chain, head, verify))
         {
-            // Each block in the mirror has its own certificate, so only the rest is unproven.
+            findings.Add(finding with
+            {
+                What = $"{finding.What}. If the members have changed in withheld entries, pass "
+                    + "their --policy, or update the mirror with --token-file",
+            });
+        }
+        else if (policy is null)
+        {
             findings.Note(
-                $"The checkpoint is not verified. The members at block {chain.Height} did not "
-                + "cosign it, but withheld entries may have changed the members or their keys.");
+                $"Only some of the members at block {chain.Height} cosigned the checkpoint. Its "
+                + "quorum is not verified, because withheld entries may have changed the members.");
         }
     }
 }

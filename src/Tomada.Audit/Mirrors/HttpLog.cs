@@ -53,6 +53,14 @@ public sealed class HttpLog(HttpClient http, TimeProvider time)
                     return null;
                 }
 
+                if (answer is { IsSuccessStatusCode: true, Headers.WwwAuthenticate.Count: > 0 }
+                    && http.DefaultRequestHeaders.Authorization is not null)
+                {
+                    throw new LogUnreachableException(
+                        $"{http.BaseAddress} does not accept the token. It may have expired or "
+                        + "been revoked. Create a new one with 'tomada audit token'.");
+                }
+
                 bool busy = answer.StatusCode
                     is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable;
                 if (answer.StatusCode == HttpStatusCode.OK)

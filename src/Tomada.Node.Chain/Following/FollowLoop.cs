@@ -163,6 +163,11 @@ internal sealed partial class FollowLoop(
             Interlocked.Exchange(ref _currentAtMs, Math.Max(_currentAtMs, asOfMs - lagMs));
             lockout.Open(_currentAtMs);
         }
+        else if (source.Withholds && batch.Height <= state.Height)
+        {
+            // Only a public audit is served without a token, and this is all that it shows.
+            lockout.Open(asOfMs);
+        }
 
         Report(source, state.Height, batch.Height);
     }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Peers.Transport;
 using Tomada.Primitives;
 using Tomada.Replication;
 
@@ -25,7 +26,8 @@ internal sealed class PeerReaders(TimeProvider wall)
         && (!state.Simulated || state.Rules.RestrictedAudit == true
             || state.Height < joined.RestrictedAt)
         && !MayRead(state, peer)
-            ? [.. frames.Where(HasNoEntries)]
+            ? [.. frames.Select(each => HasNoEntries(each) ? each : KeepOwnTime(state, peer, each))
+                .OfType<byte[]>()]
             : frames;
 
     private bool MayRead(LedgerState state, MemberRecord peer)
@@ -51,6 +53,34 @@ internal sealed class PeerReaders(TimeProvider wall)
                 && wall.GetElapsedTime(openAt) <= ReaderLimits.FormerMemberGrace)
             || state.Time.UnixMs - state.Parties[peer.Company].Since.UnixMs
                 <= ReaderLimits.FormerMemberGrace.TotalMilliseconds;
+    }
+
+    /// <summary>
+    /// Keeps the blocks up to the one that ended a former member's membership. A node that was
+    /// offline then would otherwise never learn of its removal.
+    /// </summary>
+    private static byte[]? KeepOwnTime(LedgerState state, MemberRecord peer, byte[] frame)
+    {
+        if (KnownCompanies.Of(state, peer) <= Acquaintance.Stranger
+            || !PeerMessage.Codec.TryDecode(frame.AsMemory(1), out PeerMessage? message, out _))
+        {
+            return null;
+        }
+
+        return message switch
+        {
+            PeerMessage.Voting { Message: ConsensusMessage.Decided one } when IsOwn(one) => frame,
+            PeerMessage.BlockAnswer { Blocks: [var first, ..] } answer when IsOwn(first) =>
+                PeerFrame.Of(
+                    (FrameKind)frame[0],
+                    PeerMessage.Codec.Encode(
+                        new PeerMessage.BlockAnswer([.. answer.Blocks.TakeWhile(IsOwn)]))),
+            _ => null,
+        };
+
+        bool IsOwn(ConsensusMessage.Decided decided) =>
+            SealedBlock.TryRead(decided.Value, out SealedBlock? block)
+            && block.Seal.Time <= state.Parties[peer.Company].Since;
     }
 
     private static bool HasNoEntries(byte[] frame) =>

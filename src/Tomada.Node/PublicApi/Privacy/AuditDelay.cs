@@ -28,13 +28,14 @@ internal sealed class AuditDelay(
     LedgerClient ledger, PublicHistory history, HistoryIndex index, LongReads reads)
 {
     private const int TripsPerStep = 64;
-    private const long SearchPeriodMs = 3_600_000;
+    private const long AgeValidMs = 3_600_000;
 
     private volatile LogPrefix _released = new(0, 0, ledger.State.Network);
+    private volatile Age? _age;
 
     // Only the steps use these, and they run one at a time.
     private long _checkedSize;
-    private long _searchAtMs;
+    private Age? _searched;
 
     /// <summary>A prefix that is known to have no withheld trip. It only grows.</summary>
     public LogPrefix Released => _released;
@@ -44,8 +45,8 @@ internal sealed class AuditDelay(
         ledger.Now().UnixMs - (long)ReaderLimits.TripDelay.TotalMilliseconds;
 
     /// <summary>Returns whether a block is too old to mention a withheld trip.</summary>
-    public bool IsReleased(Seal block) => block.Height <= _released.Height
-        || block.Time.UnixMs + TripEnd.LongestMs(ledger.State.Rules) <= CutoffMs;
+    public bool IsReleased(Seal block) =>
+        block.Height <= _released.Height || block.Time.UnixMs < FindAge().BeforeMs;
 
     /// <summary>Returns false for an ID that is not a trip's.</summary>
     public bool Withholds(TripId id)
@@ -75,11 +76,25 @@ internal sealed class AuditDelay(
         return _released;
     }
 
+    /// <summary>Finds a time that precedes the proposal of every withheld trip.</summary>
+    private Age FindAge()
+    {
+        (LedgerState state, long cutoffMs) = (ledger.State, CutoffMs);
+        return _age is { } known && cutoffMs < known.CutoffMs + AgeValidMs
+            ? known
+            : _age = new Age(
+                cutoffMs,
+                state.Trips.Values.Where(trip => TripEnd.Of(trip, []).UnixMs > cutoffMs)
+                    .Select(trip => trip.ProposedAt.UnixMs)
+                    .Append(cutoffMs - TripEnd.LongestMs(state))
+                    .Min());
+    }
+
     private Timestamp? EndOf(HistoryView view, TripId id) => view.Trip(id) is { } whole
         ? TripEnd.Of(whole.Trip, whole.Sessions)
         : history.Transaction(new TransactionId(id.Digest)) is var (block, entry)
             && entry.Transaction!.Content.Body is ProposeTrip proposal
-            ? TripEnd.Of(proposal, block.Seal.Time, view.State.Rules)
+            ? TripEnd.Of(proposal, block.Seal.Time, view.State)
             : null;
 
     /// <summary>Checks the next trips in log order, and returns whether more are left.</summary>
@@ -121,12 +136,12 @@ internal sealed class AuditDelay(
     /// <summary>Spares a start the older trips, and passes gaps once they are old enough.</summary>
     private void SkipOldBlocks(LedgerState state)
     {
-        if (CutoffMs < _searchAtMs)
+        if (FindAge() is var age && age == _searched)
         {
             return;
         }
 
-        _searchAtMs = CutoffMs + SearchPeriodMs;
+        _searched = age;
         (long low, long high) = (Math.Max(_released.Height + 1, history.KeptHeight), state.Height);
         while (low <= high)
         {
@@ -145,4 +160,6 @@ internal sealed class AuditDelay(
 
     private void Release(LogPrefix prefix) =>
         _released = prefix.Height > _released.Height ? prefix : _released;
+
+    private sealed record Age(long CutoffMs, long BeforeMs);
 }

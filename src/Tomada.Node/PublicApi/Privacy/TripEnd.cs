@@ -20,16 +20,22 @@ internal static class TripEnd
     /// A rejected proposal can name any year. It counts only as far as a valid one can reach, or
     /// one typing error would hold back the public log forever.
     /// </summary>
-    public static Timestamp Of(ProposeTrip proposal, Timestamp proposedAt, Rules rules) => new(
+    public static Timestamp Of(ProposeTrip proposal, Timestamp proposedAt, LedgerState state) => new(
         Math.Clamp(
             proposal.Legs.Concat((proposal.Wait?.Others ?? []).SelectMany(choice => choice))
                 .Max(leg => leg.Window.Until.UnixMs),
             proposedAt.UnixMs,
-            proposedAt.UnixMs + rules.HorizonMs));
+            proposedAt.UnixMs + HorizonMs(state)));
 
     /// <summary>
     /// Returns the longest time from a proposal to its trip's end: a leg can begin at the horizon,
     /// and be extended by as much again.
     /// </summary>
-    public static long LongestMs(Rules rules) => (2 * rules.HorizonMs) + rules.SessionGraceMs;
+    public static long LongestMs(LedgerState state) =>
+        (2 * HorizonMs(state)) + state.Rules.SessionGraceMs;
+
+    /// <summary>A vote for a shorter horizon does not shorten earlier trips.</summary>
+    private static long HorizonMs(LedgerState state) => Math.Max(
+        state.Rules.HorizonMs,
+        Math.Max(state.Genesis.Draft.Rules.HorizonMs, Rules.Default.HorizonMs));
 }

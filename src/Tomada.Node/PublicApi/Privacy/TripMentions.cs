@@ -69,8 +69,8 @@ internal static class TripMentions
 
     private static IEnumerable<AmountAnswer> AmountsOf(Body? body) => body switch
     {
-        ProposeTrip trip => trip.Legs.Select(leg => AmountAnswer.OfCap(leg.PriceCap)),
-        ExtendLeg longer => [AmountAnswer.OfCap(longer.PriceCap)],
+        ProposeTrip trip => WithheldAnswer.OfCaps(trip.Legs.Select(leg => leg.PriceCap)).Amounts,
+        ExtendLeg longer => WithheldAnswer.OfCaps([longer.PriceCap]).Amounts,
         DisputeCdr dispute => [new("OWED", dispute.Admitted)],
         _ => [],
     };

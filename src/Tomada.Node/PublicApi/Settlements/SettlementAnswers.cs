@@ -1,6 +1,7 @@
 using System.Globalization;
 using Tomada.Api.Public;
 using Tomada.Ledger;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Statements;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives.Encoding;
@@ -23,15 +24,20 @@ internal static class SettlementAnswers
         };
 
     /// <summary>Returns the lines that the companies' statements have for a period.</summary>
-    public static SettlementItemAnswer[] Items(HistoryView history, int period, ChargePage page) =>
+    public static SettlementItemAnswer[] Items(
+        HistoryView history, int period, ChargePage page, Visitor? visitor = null) =>
     [
         .. from source in page.Sources
            from claim in StatementPages.Claims(
                history, source, null, null, (settledIn, _) => settledIn == period)
            let line = StatementLine.Of(claim)
            where line.Debtor != line.Creditor
+           // The ID would lead from the end of a session to its trip.
+           let id = source.Trip is { } trip && visitor?.Withholds(trip.Trip.Id) == true
+               ? ""
+               : line.Id
            select new SettlementItemAnswer(
-               EnumNames.UpperSnake($"{line.ChargeKind}"), line.Id, line.Debtor, line.Creditor,
+               EnumNames.UpperSnake($"{line.ChargeKind}"), id, line.Debtor, line.Creditor,
                line.Total, line.Time, line.Corrects?.Total,
                line.Corrects?.Period is { } earlier ? Name(earlier) : null),
     ];

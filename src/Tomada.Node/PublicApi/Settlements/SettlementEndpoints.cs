@@ -1,6 +1,7 @@
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Storage.History;
 
 namespace Tomada.Node.PublicApi.Settlements;
@@ -56,7 +57,7 @@ internal sealed class SettlementEndpoints(PublicHistory chronicle, LongReads rea
                 : ChargePage.ReadOf(history, number, below, limit);
             chronicle.RequireCharges(history, period, page);
             return new(
-                SettlementAnswers.Items(history, number, page),
+                SettlementAnswers.Items(history, number, page, Visitor.Of(context)),
                 page.Next is { } next ? ApiQuery.Cursor(CursorKind.SettlementItems, next) : null,
                 history.State.Size);
         }

@@ -86,7 +86,7 @@ internal sealed class TripEndpoints(PublicHistory chronicle)
             {
                 Reason = null,
                 Legs = [],
-                Withheld = new([.. trip.Legs.Select(leg => AmountAnswer.OfCap(leg.PriceCap))]),
+                Withheld = WithheldAnswer.OfCaps(trip.Legs.Select(leg => leg.PriceCap)),
             }
             : trip;
 

@@ -62,7 +62,7 @@ internal sealed class WaitingEndpoints(LedgerClient desk)
                 leg.EnergyWh)),
             trip.Waiting.Others.Length,
             isWithheld
-                ? new(trip.Legs.Select(leg => AmountAnswer.OfCap(leg.Request.PriceCap)))
+                ? WithheldAnswer.OfCaps(trip.Legs.Select(leg => leg.Request.PriceCap))
                 : null);
     }
 

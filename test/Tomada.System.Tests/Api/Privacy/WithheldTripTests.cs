@@ -111,6 +111,31 @@ public sealed class WithheldTripTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_vote_for_a_shorter_horizon_releases_no_open_trip()
+    {
+        PlantedTrips planted = await PlantAsync();
+        Rules rules = _company.Desk.State.Rules;
+        await _company.ApplyAsync(
+            new SetRules(rules with { Version = rules.Version + 1, HorizonMs = 86_400_000 }));
+
+        await _company.PassAsync(TimeSpan.FromDays(7));
+
+        JsonElement found = await _company.Client.ReadAsync($"/v1/transactions/{planted.Driven}");
+        Assert.True(found.TryGetProperty("withheld", out _));
+    }
+
+    [Fact]
+    public async Task A_mirror_with_a_token_that_is_not_accepted_fails()
+    {
+        using HttpClient http = new() { BaseAddress = _company.Client.Address };
+        http.DefaultRequestHeaders.Authorization = new("Bearer", _company.CreateToken()[..^4]);
+        MirrorUpdate update = new(
+            new(_folder.Path), new HttpLog(http, TimeProvider.System).FetchAsync, Ed25519.Verify);
+
+        await Assert.ThrowsAsync<LogUnreachableException>(() => update.RunAsync(null, Stop));
+    }
+
+    [Fact]
     public async Task A_mirror_and_a_follower_stop_before_an_open_trip_and_continue_later()
     {
         PlantedTrips planted = await PlantAsync();

@@ -5,6 +5,7 @@ using Tomada.Api.Control;
 using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Following;
 using Tomada.Node.Hosting;
@@ -138,6 +139,18 @@ public class RestrictedAuditTests
             await world.B.Ledger.Submit(vote, Stop);
             return readers.Filter(joined, keys, frames).Length == 0;
         });
+
+        // It still gets the block that ended its membership, and no later one.
+        PeerMessage all = new PeerMessage.BlockAnswer(
+        [
+            .. Enumerable.Range(1, (int)world.A.State.Height)
+                .Select(height => ChainRows.Read(world.A.Store, height)!),
+        ]);
+        byte[] sent = Assert.Single(readers.Filter(
+            joined, keys, [PeerFrame.Of(FrameKind.Replication, PeerMessage.Codec.Encode(all))]));
+        Assert.Equal(
+            world.A.State.MemberHistory.Keys.Max(),
+            ((PeerMessage.BlockAnswer)PeerMessage.Codec.Decode(sent.AsMemory(1))).Blocks.Length);
     }
 
     [Fact]

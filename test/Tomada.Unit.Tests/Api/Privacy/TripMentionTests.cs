@@ -54,8 +54,8 @@ public sealed partial class TripMentionTests
             new EvseId(LedgerWorld.A, "one"), new(typo, typo.Plus(TimeSpan.FromHours(1))), 1,
             Digest.Zero, new Money(1, Currency.Brl), Digest.Zero);
 
-        Timestamp end =
-            TripEnd.Of(new(Digest.Zero, PriorityClass.Normal, 1_000, [leg]), now, Rules.Default);
+        Timestamp end = TripEnd.Of(
+            new(Digest.Zero, PriorityClass.Normal, 1_000, [leg]), now, LedgerWorld.Empty().State);
 
         Assert.Equal(Timestamp.Parse("2027-02-04T12:00:00Z"), end);
     }

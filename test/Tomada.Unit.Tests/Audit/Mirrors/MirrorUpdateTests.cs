@@ -196,18 +196,27 @@ public sealed class MirrorUpdateTests : IDisposable
         Assert.Equal(whole, had);
     }
 
-    [Fact]
-    public async Task A_checkpoint_of_unknown_members_after_a_withheld_entry_is_not_verified()
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(3, true)]
+    [InlineData(0, false)]
+    [InlineData(3, false)]
+    public async Task A_checkpoint_after_withheld_entries_needs_an_honest_known_member(
+        int blocks, bool isKnown)
     {
-        await UpdateUpToAsync(Chains.Trip, 3);
+        await UpdateUpToAsync(Chains.Trip, blocks);
         MirrorHead head = MirrorHead.Read(_copy.Folder, null, TestMirror.Verify);
-        SignedNote note = TestMirror.Cosigned([head.Genesis.Draft.Founders[0].Member])(head.Head);
+        int signers = Quorum.Faults(head.Genesis.Draft.Founders.Length) + 1;
+        SignedNote note = TestMirror.Cosigned(head.Genesis.Draft.Founders.Take(signers).Select(
+            each => isKnown
+                ? each.Member
+                : each.Member with { IdentityKey = each.Member.VotingKey }))(head.Head);
         MirrorFolder.Write(_copy.Folder.FileOf(MirrorFolder.CheckpointName), note.Encode());
 
         AuditReport report = _copy.Fsck();
 
-        Assert.Empty(report.Findings);
-        Assert.Contains("not verified", report.Notes[^1], StringComparison.Ordinal);
+        Assert.Equal(isKnown ? 0 : (int)FindingClass.Cosignature, report.ExitCode);
+        Assert.Equal(isKnown, report.Notes[^1].Contains("not verified", StringComparison.Ordinal));
     }
 
     [Fact]

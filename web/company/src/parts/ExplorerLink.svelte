@@ -5,6 +5,9 @@
   const { explorer, path = '#/', text }: { explorer: string; path?: string; text: string } = $props();
 
   async function open(event: MouseEvent) {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) {
+      return;
+    }
     event.preventDefault();
     // Without a token, the explorer offers its own sign-in page.
     const made = await control.post('/reader-tokens/explorer', {}).catch(() => null);

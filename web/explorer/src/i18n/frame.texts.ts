@@ -45,7 +45,7 @@ export const t = texts({
     'This list leaves out the CDRs of those trips.', 'Esta lista omite os CDRs dessas viagens.',
   ],
   'withheld.trip': ['Stops not public yet', 'Paradas ainda não públicas'],
-  'withheld.PRICE_CAP': ['Maximum cost of a stop', 'Custo máximo de uma parada'],
+  'withheld.PRICE_CAP': ['Maximum cost', 'Custo máximo'],
   'withheld.CDR': ['Amount of the CDR', 'Valor do CDR'],
   'withheld.FEE': ['Fee or penalty', 'Taxa ou multa'],
   'withheld.OWED': ['Amount owed', 'Valor devido'],

@@ -47,9 +47,13 @@
               <tr>
                 <td data-name={$t('items.item')}>
                   <span>
-                    <a href={link(item.kind === 'CDR' ? ['bills', id] : ['trips', id.split('/')[0] ?? ''])}
-                      >{$t(`items.${kindOf(item)}`)}</a
-                    >
+                    {#if id === ''}
+                      {$t(`items.${kindOf(item)}`)} <span class="soft small">{$t('withheld.trip')}</span>
+                    {:else}
+                      <a href={link(item.kind === 'CDR' ? ['bills', id] : ['trips', id.split('/')[0] ?? ''])}
+                        >{$t(`items.${kindOf(item)}`)}</a
+                      >
+                    {/if}
                     {#if original}
                       <span class="soft small">
                         {$t(refunds === null ? 'items.part' : 'items.refund', {
