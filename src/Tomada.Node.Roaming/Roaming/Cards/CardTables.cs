@@ -8,6 +8,9 @@ namespace Tomada.Node.Roaming.Cards;
 /// <summary>The tables of <c>cards.db</c>. Times are Unix milliseconds.</summary>
 internal static class CardTables
 {
+    private const string Operators =
+        "ALTER TABLE sent_lists ADD COLUMN had_evse INTEGER NOT NULL DEFAULT 0;";
+
     private const string Cards =
         """
         -- One row. shared_with lists company IDs with spaces between them; NULL means all members.
@@ -162,7 +165,7 @@ internal static class CardTables
 
     /// <summary>It is a file of its own, so that a large import never delays a vote.</summary>
     public static DatabaseSpec Spec { get; } = Databases.Cards.WithSteps(
-        Cards, Tokens, EarlierTerms, EarlierContracts, OutsideTokens, IdleTokens) with
+        Cards, Tokens, EarlierTerms, EarlierContracts, OutsideTokens, IdleTokens, Operators) with
     {
         OnCreated = db => db.Execute(
             "INSERT INTO settings VALUES (?1, NULL, 0, 0)", RandomNumberGenerator.GetBytes(32)),

@@ -3,10 +3,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cards;
 
-/// <summary>
-/// Finds the members that have an EVSE on the ledger. A withdrawn one counts while the ledger keeps
-/// it, because its offline sessions still need the card lists. Thread-safe.
-/// </summary>
+/// <summary>Finds the members that have an EVSE on the ledger. Thread-safe.</summary>
 internal sealed class EvseOperators(Func<LedgerState> state)
 {
     private volatile Tuple<object, Dictionary<CompanyId, EvseId>>? _known;

@@ -42,18 +42,20 @@ internal sealed class SentLists(
         return ApplySharing(db);
     });
 
-    public bool IsShared(CompanyId cpo) => IsShared(SharedWith, cpo);
+    public bool IsShared(CompanyId cpo) => database.Read(db => IsShared(db, cpo));
 
-    /// <summary>Begins or ends the sharing with members that got their first EVSE, or lost their
-    /// last. Returns whether there was one.</summary>
+    /// <summary>Begins the sharing with members that got their first EVSE, and ends that of an
+    /// earlier release with those that have none. Returns whether it changed anything.</summary>
     public bool UpdateSharing() =>
-        database.Read(FindChanges).Count > 0 && database.Write(ApplySharing) > 0;
+        database.Read(db => FindNewOperators(db).Count + FindChanges(db).Count) > 0
+        && database.Write(ApplySharing) > 0;
 
     /// <summary>Returns a CPO's position, and starts a stream for a new CPO.</summary>
     public SentList Open(CompanyId cpo) => database.Read(db => Find(db, cpo))
         ?? database.Write(db =>
         {
-            db.Execute("INSERT INTO sent_lists VALUES (?1, 0, 0, 0, 0, NULL, NULL)", cpo.Value);
+            db.Execute(
+                "INSERT INTO sent_lists VALUES (?1, 0, 0, 0, 0, NULL, NULL, 0)", cpo.Value);
             db.Execute($"UPDATE sent_lists SET {NewStream} WHERE cpo = ?1", cpo.Value);
             ApplySharing(db);
             return Find(db, cpo)!;
@@ -210,25 +212,36 @@ internal sealed class SentLists(
         (wall.GetUtcNow() - CardLimits.FreshFor).ToUnixTimeMilliseconds(),
         CardLimits.PageCardsMax)[0];
 
-    private bool IsShared(string[]? chosen, CompanyId cpo) =>
-        chosen?.Contains(cpo.Value) ?? hasEvse(cpo);
+    /// <summary>A CPO that has removed its last EVSE still needs the list for late sessions.
+    /// </summary>
+    private bool IsShared(SqliteConnection db, CompanyId cpo) =>
+        ReadChoice(db)?.Contains(cpo.Value) ?? (hasEvse(cpo) || db.Number(
+            "SELECT count(*) FROM sent_lists WHERE cpo = ?1 AND had_evse", cpo.Value) > 0);
+
+    private List<CompanyId> FindNewOperators(SqliteConnection db) => db.Select(
+            "SELECT cpo FROM sent_lists WHERE NOT had_evse",
+            row => CompanyId.Parse(row.GetString(0)))
+        .FindAll(each => hasEvse(each));
 
     /// <summary>Lists the CPOs whose sharing must begin or end.</summary>
-    private List<(CompanyId Cpo, bool HasEnded)> FindChanges(SqliteConnection db)
-    {
-        string[]? chosen = ReadChoice(db);
-        return db.Select(
-                "SELECT cpo, ended_at IS NOT NULL FROM sent_lists",
-                row => (Cpo: CompanyId.Parse(row.GetString(0)), HasEnded: row.GetBoolean(1)))
-            .FindAll(each => each.HasEnded == IsShared(chosen, each.Cpo));
-    }
+    private List<(CompanyId Cpo, bool HasEnded)> FindChanges(SqliteConnection db) => db.Select(
+            "SELECT cpo, ended_at IS NOT NULL FROM sent_lists",
+            row => (Cpo: CompanyId.Parse(row.GetString(0)), HasEnded: row.GetBoolean(1)))
+        .FindAll(each => each.HasEnded == IsShared(db, each.Cpo));
 
-    private int ApplySharing(SqliteConnection db) => FindChanges(db).Sum(each => each.HasEnded
-        ? db.Execute(
-            $"UPDATE sent_lists SET {NewStream}, ended_at = NULL, erased_at = NULL WHERE cpo = ?1",
-            each.Cpo.Value)
-        : db.Execute(
-            "UPDATE sent_lists SET ended_at = ?2 WHERE cpo = ?1", each.Cpo.Value, wall.NowMs()));
+    private int ApplySharing(SqliteConnection db)
+    {
+        FindNewOperators(db).ForEach(
+            cpo => db.Execute("UPDATE sent_lists SET had_evse = 1 WHERE cpo = ?1", cpo.Value));
+        return FindChanges(db).Sum(each => each.HasEnded
+            ? db.Execute(
+                $"UPDATE sent_lists SET {NewStream}, ended_at = NULL, erased_at = NULL "
+                + "WHERE cpo = ?1",
+                each.Cpo.Value)
+            : db.Execute(
+                "UPDATE sent_lists SET ended_at = ?2 WHERE cpo = ?1",
+                each.Cpo.Value, wall.NowMs()));
+    }
 
     private ImmutableArray<ListEntry> ToEntries(CompanyId cpo, List<Row> rows) =>
     [

@@ -287,7 +287,7 @@ public sealed class CardListTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task By_default_a_member_has_the_list_only_while_it_has_an_EVSE()
+    public async Task By_default_a_member_has_the_list_from_its_first_EVSE_on()
     {
         _world.WithoutEvse.Add(B.Self);
         A.Add(new(Ana));
@@ -302,15 +302,18 @@ public sealed class CardListTests : IAsyncDisposable
         await SendAsync(A, B);
         Assert.Null(A.Cards.Resolve(B.Self, B.Cards.Find(Ana)!.Alias)!.InvalidFrom);
 
-        _world.WithoutEvse.Add(B.Self);
-        await A.TidyAsync(Stop);
-        await SendAsync(A, B);
-        Assert.False(IsOnDisk(B, Ana));
-
-        A.Share([B.Self]);
+        // It may still have to bill a session at its last EVSE.
+        _world.WithoutEvse.UnionWith([B.Self, C.Self]);
         await A.TidyAsync(Stop);
         await SendAsync(A, B);
         Assert.NotNull(B.Cards.Find(Ana));
+
+        A.Share([C.Self]);
+        await SendAsync(A, C);
+        Assert.NotNull(C.Cards.Find(Ana));
+        A.Share(null);
+        await SendAsync(A, C);
+        Assert.False(IsOnDisk(C, Ana));
     }
 
     [Fact]
