@@ -49,7 +49,7 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
 
     /// <summary>Creates a client for the demo, a fleet or a benchmark.</summary>
     /// <param name="node">The node's addresses.</param>
-    /// <param name="dataDirectory">Its directory, unless the network is simulated and public.</param>
+    /// <param name="dataDirectory">Its directory, if a token may be needed.</param>
     public static PublicClient ForSimulation(NodeEndpoints node, string? dataDirectory = null) =>
         new(new Uri($"http://{node.Http}"), s_simulationTimeout)
         {

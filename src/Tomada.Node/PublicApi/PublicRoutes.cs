@@ -53,6 +53,7 @@ internal sealed class PublicRoutes(
         MapNetwork(routes);
         MapBlocks(routes);
         MapTrips(routes);
+        MapSettlements(routes);
         MapLog(routes);
         MapProofs(routes);
         MapArchive(routes);
@@ -133,8 +134,8 @@ internal sealed class PublicRoutes(
                 "List all pending membership changes, oldest first."),
             governance.Proposals);
         routes.Json(
-            Audit("/v1/governance/proposals/{id}", "getProposal", "Get a pending membership change.",
-                DigestId),
+            Audit("/v1/governance/proposals/{id}", "getProposal",
+                "Get a pending membership change.", DigestId),
             governance.Proposal);
     }
 
@@ -240,6 +241,10 @@ internal sealed class PublicRoutes(
                 Audience = s_sessionDriver,
             },
             trips.CdrAsync);
+    }
+
+    private void MapSettlements(ApiRoutes routes)
+    {
         SettlementEndpoints settlements = new(chronicle, reads);
         routes.Json(
             Audit("/v1/settlements", "listSettlements", "List settlement periods, newest first.",

@@ -104,7 +104,7 @@ internal sealed class Company(string id, string folder)
         await StartAsync(stop);
     }
 
-    /// <summary>Reads the public API, with a reader token if the node withholds something.</summary>
+    /// <summary>Reads the public API, with a token if the node withholds something.</summary>
     public async Task<Answer> GetAsync(string path, CancellationToken stop)
     {
         Answer answer = await SendAsync(HttpMethod.Get, "http", path, null, null, stop);

@@ -1214,7 +1214,7 @@ export interface components {
         };
         /** @description An amount in withheld details. */
         Amount: {
-            /** @description `PRICE_CAP` of a leg, `CDR`, `FEE` for a no-show fee or a penalty, or `OWED` for the part of a disputed charge that is owed. */
+            /** @description `PRICE_CAP` of all legs together, `CDR`, `FEE` for a no-show fee or a penalty, or `OWED` for the part of a disputed charge that is owed. */
             kind: string;
             /** @description The amount. */
             amount: components["schemas"]["Money"];
@@ -4241,7 +4241,7 @@ export interface components {
         SettlementItem: {
             /** @description `CDR`, `NO_SHOW` or `PENALTY`: the kind of the charge. */
             kind: string;
-            /** @description The id of the CDR, or of the leg for a no-show fee or a penalty. */
+            /** @description The id of the CDR, or of the leg for a no-show fee or a penalty. Empty while its trip is withheld. */
             id: string;
             /** @description The company that owes the amount. */
             from: string;

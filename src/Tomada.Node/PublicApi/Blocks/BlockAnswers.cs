@@ -82,16 +82,16 @@ internal static class BlockAnswers
                 reason.Code,
                 new(ReasonSentences.English(reason), ReasonSentences.Portuguese(reason)));
 
-    private static EntryAnswer Entry(
-        BlockView block, EntryView entry, Visitor? visitor) => entry.Entry switch
-    {
-        TransactionEntry => new(
-            entry.Index, EntryType.Transaction, Transaction: Transaction(block, entry, visitor)),
-        RuleEntry when visitor?.Withhold(block, entry) is { } withheld =>
-            new(entry.Index, EntryType.Rule, Effects: [], Withheld: withheld),
-        RuleEntry rule => new(entry.Index, EntryType.Rule, Effects: Effects(rule.Effects)),
-        Seal => new(entry.Index, EntryType.Seal),
-        _ => throw new System.Diagnostics.UnreachableException(
-            $"entry {entry.Entry.GetType().Name}"),
-    };
+    private static EntryAnswer Entry(BlockView block, EntryView entry, Visitor? visitor) =>
+        entry.Entry switch
+        {
+            TransactionEntry => new(
+                entry.Index, EntryType.Transaction, Transaction(block, entry, visitor)),
+            RuleEntry when visitor?.Withhold(block, entry) is { } withheld =>
+                new(entry.Index, EntryType.Rule, Effects: [], Withheld: withheld),
+            RuleEntry rule => new(entry.Index, EntryType.Rule, Effects: Effects(rule.Effects)),
+            Seal => new(entry.Index, EntryType.Seal),
+            _ => throw new System.Diagnostics.UnreachableException(
+                $"entry {entry.Entry.GetType().Name}"),
+        };
 }

@@ -31,6 +31,14 @@ internal sealed class ReaderGuard(
     private const string HowToSignIn =
         "Members and admitted auditors create a token with 'tomada audit token'.";
 
+    private static readonly ApiProblem s_restricted =
+        new(Status, "restricted", "This network shows its entries only to members and auditors.");
+
+    private static readonly ApiProblem s_withheld = new(
+        Status, "withheld",
+        "This could reveal where a driver stops next. Until a day after a trip ends, only members, "
+        + "auditors and its driver see its places and windows.");
+
     /// <summary>Only a simulated network has nothing to withhold.</summary>
     private bool NeedsCredential => ledger.IsRestricted || !ledger.State.Simulated;
 
@@ -162,14 +170,7 @@ internal sealed class ReaderGuard(
 
         if ((BearerOf(context) ?? context.Request.Cookies[Cookie]) is not { Length: > 0 } text)
         {
-            return ledger.IsRestricted
-                ? new(
-                    Status, "restricted",
-                    "This network shows its entries only to members and auditors.")
-                : new(
-                    Status, "withheld",
-                    "This could reveal where a driver stops next. Until a day after a trip ends, "
-                    + "only members, auditors and its driver see its places and windows.");
+            return ledger.IsRestricted ? s_restricted : s_withheld;
         }
 
         // A stream checks again for each write, but verifies the signature only once.

@@ -20,8 +20,8 @@ internal static class TripEnd
     /// A rejected proposal can name any year. It counts only as far as a valid one can reach, or
     /// one typing error would hold back the public log forever.
     /// </summary>
-    public static Timestamp Of(ProposeTrip proposal, Timestamp proposedAt, LedgerState state) => new(
-        Math.Clamp(
+    public static Timestamp Of(ProposeTrip proposal, Timestamp proposedAt, LedgerState state) =>
+        new(Math.Clamp(
             proposal.Legs.Concat((proposal.Wait?.Others ?? []).SelectMany(choice => choice))
                 .Max(leg => leg.Window.Until.UnixMs),
             proposedAt.UnixMs,

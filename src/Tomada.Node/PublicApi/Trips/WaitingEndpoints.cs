@@ -47,6 +47,7 @@ internal sealed class WaitingEndpoints(LedgerClient desk)
         LedgerState state, WaitPlace place, int number, bool isWithheld)
     {
         Trip trip = state.Trips[place.Trip];
+        IEnumerable<LegRequest> shown = isWithheld ? [] : trip.Legs.Select(leg => leg.Request);
         return new(
             number,
             trip.Id,
@@ -55,7 +56,7 @@ internal sealed class WaitingEndpoints(LedgerClient desk)
             place.Since,
             trip.DecideBy,
             trip.Waiting!.SnoozedUntil,
-            isWithheld ? [] : trip.Legs.Select(leg => leg.Request).Select(leg => new WantedLegAnswer(
+            shown.Select(leg => new WantedLegAnswer(
                 leg.Evse,
                 state.Evses.GetValueOrDefault(leg.Evse)?.Published.Location.ToString(),
                 leg.Window,

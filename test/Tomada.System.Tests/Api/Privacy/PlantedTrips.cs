@@ -75,7 +75,8 @@ internal sealed class PlantedTrips(OneCompany company, long seed)
     }
 
     /// <summary>Counts the planted EVSEs in a response, as text or in hexadecimal.</summary>
-    public static int CountPlaces(byte[] response) => Count(response, Encoding.ASCII.GetBytes(Mark));
+    public static int CountPlaces(byte[] response) =>
+        Count(response, Encoding.ASCII.GetBytes(Mark));
 
     /// <summary>Counts the ends of the planted windows, as text, in CBOR or in hexadecimal.
     /// </summary>

@@ -2,9 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Tomada.Audit;
 using Tomada.Ledger;
-using Tomada.Node.Following;
 using Tomada.Node.Hosting;
-using Tomada.Primitives;
 
 namespace Tomada.Api.Tests.Privacy;
 
