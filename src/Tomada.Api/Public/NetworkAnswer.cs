@@ -61,6 +61,11 @@ public sealed record NetworkAnswer(
 public sealed record FollowerAnswer(
     long SourceHeight, long BlocksBehind, long? LagMs, int Sources, int WorkingSources)
 {
+    /// <summary>
+    /// True if its source has later blocks, and withholds them because it has no valid token.
+    /// </summary>
+    public bool? HeldBack { get; init; }
+
     /// <summary>The ID that a follower reports in place of a company's.</summary>
     public static CompanyId Self { get; } = CompanyId.Parse("zz-000");
 }

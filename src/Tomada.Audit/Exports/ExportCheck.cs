@@ -95,7 +95,7 @@ public static class ExportCheck
         Conclude(lines, findings);
         if (part.To > part.Head.Size)
         {
-            findings.Note("Rows of withheld entries and a manifest's totals are not checked.");
+            findings.Note("Rows from that index on, and a manifest's totals, are not checked.");
             findings.Count("unchecked", skipped, "rows");
         }
         else if (part.Manifest is { } manifest)
@@ -128,7 +128,7 @@ public static class ExportCheck
         byte[] expected = lines.RowOf(block, at);
         if (IsWithheld(lines.Row) && !IsWithheld(expected))
         {
-            Add(findings, "the export has this row as withheld. Export it again", index, block);
+            Add(findings, "this row is withheld. Export it with a token, or later", index, block);
         }
         else if (!lines.Row.AsSpan().SequenceEqual(expected))
         {

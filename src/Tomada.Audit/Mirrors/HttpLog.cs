@@ -96,6 +96,8 @@ public sealed class HttpLog(HttpClient http, TimeProvider time)
             HttpStatusCode.Unauthorized =>
                 $". {ReasonOf(await answer.Content.ReadAsByteArrayAsync(stop))}. --token-file "
                 + "needs a valid token of a member or an admitted auditor",
+            HttpStatusCode.ServiceUnavailable =>
+                $". {ReasonOf(await answer.Content.ReadAsByteArrayAsync(stop))}",
             _ => string.Empty,
         };
 
@@ -111,7 +113,7 @@ public sealed class HttpLog(HttpClient http, TimeProvider time)
         catch (Exception other) when (other
             is JsonException or KeyNotFoundException or InvalidOperationException)
         {
-            return "The network restricts its audit";
+            return "The server gave no reason";
         }
     }
 }

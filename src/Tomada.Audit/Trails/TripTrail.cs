@@ -84,7 +84,7 @@ public static class TripTrail
 
             if (steps.Count == 0)
             {
-                findings.Add(FindingClass.Missing, $"trip {trip} is not in this log");
+                findings.Add(FindingClass.Missing, $"trip {trip} is not in this mirror");
             }
 
             findings.Count("steps", steps.Count, "entries");

@@ -57,8 +57,9 @@ internal static class AuditOutput
 
         string counts = string.Join(", ", report.Counts.Select(each =>
             string.Create(CultureInfo.InvariantCulture, $"{each.Id} {each.Measured}")));
-        string verdict =
-            report.Passed ? $"passed: {passed}" : $"failed: {(FindingClass)report.ExitCode}";
+        string verdict = !report.Passed ? $"failed: {(FindingClass)report.ExitCode}"
+            : report.Notes.IsEmpty ? $"passed: {passed}"
+            : $"passed: {passed}, up to the withheld entries";
         TextLayout.WriteLine(counts.Length == 0 ? verdict : $"{verdict} ({counts})", hanging: 2);
         if (json is not null)
         {

@@ -142,9 +142,7 @@ internal static class MirrorCommands
                 new MirrorUpdate(
                     new MirrorFolder(to.FullName), log.FetchAsync, Ed25519.Verify, progress)
                     .RunAsync(network, stop, votes));
-            return AuditOutput.End(
-                "audit mirror", report, json,
-                report.Notes.IsEmpty ? $"{to} is up to date" : $"{to} has all public entries");
+            return AuditOutput.End("audit mirror", report, json, $"{to} is up to date");
         }
         catch (LogUnreachableException silent)
         {

@@ -33,6 +33,7 @@ internal static class JournalCommand
     public static Command Create()
     {
         Command command = new("journal", Help) { s_data, s_month, s_close, s_csv, s_draft };
+        MonthOptions.RejectBoth(command, s_close, s_draft);
         command.SetAction(RunAsync);
         return command;
     }

@@ -20,4 +20,14 @@ internal static class MonthOptions
     {
         Description = "Export a month that has ended, even if it is not closed.",
     };
+
+    /// <summary>Someone who asks for a draft must not close the month by mistake.</summary>
+    public static void RejectBoth(Command command, Option<bool> close, Option<bool> draft) =>
+        command.Validators.Add(given =>
+        {
+            if (given.GetValue(close) && given.GetValue(draft))
+            {
+                given.AddError("Give only one of --close and --draft.");
+            }
+        });
 }

@@ -85,7 +85,7 @@ internal static class InitCommand
     {
         Description = "Let only members and admitted auditors read a new network's ledger. Every "
             + "founder must make the same choice. Default: anyone can read the place, time and "
-            + "price of each reservation and roaming session, without drivers' names.",
+            + "price of each roaming session, and of each trip a day after it ends, without names.",
     };
 
     private static readonly Option<bool> s_simulated = new("--simulated")

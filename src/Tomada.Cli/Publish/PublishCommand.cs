@@ -7,6 +7,7 @@ using Tomada.Demo.Cars;
 using Tomada.Demo.Fleet;
 using Tomada.Import.Ocpi;
 using Tomada.Import.Publishing;
+using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Publish;
@@ -57,11 +58,10 @@ internal static class PublishCommand
     private static readonly Option<decimal?> s_price = PlanOptions.Decimal(
         "--price", "The price per kWh for EVSEs without a tariff. Without it, they are skipped.");
 
-    private static readonly Option<Currency> s_currency = new("--currency")
+    private static readonly Option<Currency?> s_currency = new("--currency")
     {
-        Description = "The currency of --price.",
-        DefaultValueFactory = _ => Currency.Brl,
-        CustomParser = result => OptionValue.Parse(result, text => Currencies.Has(text)
+        Description = "The currency of --price. Default: that of the earlier --price, or BRL.",
+        CustomParser = result => OptionValue.Parse<Currency?>(result, text => Currencies.Has(text)
             ? Currency.Parse(text)
             : throw new FormatException(Currencies.WhyNot(text))),
     };
@@ -96,7 +96,10 @@ internal static class PublishCommand
     {
         string data = parsed.GetRequiredValue(s_data).FullName;
         using ControlClient control = ControlClient.Open(data);
-        Currency currency = parsed.GetValue(s_currency);
+        Currency currency = parsed.GetValue(s_currency)
+            ?? (await control.PublishedAsync(stop)).OfType<PutTariff>()
+                .FirstOrDefault(each => each.Id.Name == FolderStations.UsualTariff)?.Tariff.Currency
+            ?? Currency.Brl;
         Money? price = parsed.GetValue(s_price) is { } amount
             ? new Money(PlanOptions.Minor(amount, currency), currency)
             : null;

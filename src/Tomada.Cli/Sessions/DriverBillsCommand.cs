@@ -31,6 +31,7 @@ internal static class DriverBillsCommand
     public static Command Create()
     {
         Command command = new("export", Help) { s_data, s_month, s_close, s_draft, s_restored };
+        MonthOptions.RejectBoth(command, s_close, s_draft);
         command.SetAction(RunAsync);
         return command;
     }

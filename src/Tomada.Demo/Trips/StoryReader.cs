@@ -109,7 +109,7 @@ public sealed class StoryReader(PublicClient node, Language language)
         {
             throw UserException.Failed(
                 $"The stops of trip {id} are withheld until a day after it ends. Use --data, or "
-                + "pass the token of a member or an auditor with --token-file.");
+                + "pass a valid token of a member or an auditor with --token-file.");
         }
 
         return found.Kind == nameof(ProposeTrip)

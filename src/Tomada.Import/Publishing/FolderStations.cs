@@ -37,6 +37,9 @@ public sealed class FolderStations
     /// <summary>The reason in <see cref="LeftOut"/> that a default price removes.</summary>
     public const string NoTariff = "EVSE: no tariff; set a default with --price";
 
+    /// <summary>The name of the tariff that has the default price.</summary>
+    public const string UsualTariff = "usual";
+
     /// <summary>The EVSEs of one location share a station and its key.</summary>
     private const int EvsesPerSiteMax = 64;
 
@@ -58,7 +61,7 @@ public sealed class FolderStations
         if (pricePerKwh is { } price)
         {
             long minor = price.Currency.Exponent switch { 0 => 1, 2 => 100, _ => 1_000 };
-            _usual = new TariffId(company, "usual");
+            _usual = new TariffId(company, UsualTariff);
             _first.Add(new PutTariff(_usual.Value, new Tariff(
                 price.Currency,
                 [new TariffElement([new PriceComponent(

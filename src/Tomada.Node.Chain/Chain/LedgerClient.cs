@@ -127,6 +127,13 @@ public sealed class LedgerClient
         set => Volatile.Write(ref field, value);
     }
 
+    /// <summary>Whether this is a follower whose source withholds the later blocks.</summary>
+    internal bool IsHeldBack
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
     /// <summary>Whether only members and auditors may read this node's entries.</summary>
     internal bool IsRestricted => IsLockedOut || (State is var state
         && (state.Rules.RestrictedAudit == true || state.Height < RestrictedAt));

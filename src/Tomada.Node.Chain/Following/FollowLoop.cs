@@ -26,7 +26,6 @@ internal sealed partial class FollowLoop(
     private readonly LoopWait _wait = new();
     private volatile FollowSource? _better;
     private FollowSource? _logged;
-    private bool _wasHeldBack;
     private CheckpointSignatures? _checkpoint;
     private CheckpointSignatures? _offered;
     private long _currentAtMs = Never;
@@ -53,7 +52,10 @@ internal sealed partial class FollowLoop(
 
     public FollowerAnswer Describe() => new(
         SourceHeight, SourceHeight - _ledger.State.Height, LagMs, sources.All.Length,
-        sources.All.Count(each => sources.ProblemOf(each) is null));
+        sources.All.Count(each => sources.ProblemOf(each) is null))
+    {
+        HeldBack = _ledger.IsHeldBack ? true : null,
+    };
 
     public IEnumerable<HealthFinding> CheckHealth()
     {
@@ -216,13 +218,13 @@ internal sealed partial class FollowLoop(
             LogFollowing(logger, source.Name, height, sourceHeight);
         }
 
-        bool isHeldBack = source.Withholds && (_wasHeldBack || height >= sourceHeight);
-        if (isHeldBack && !_wasHeldBack)
+        bool isHeldBack = source.Withholds && (_ledger.IsHeldBack || height >= sourceHeight);
+        if (isHeldBack && !_ledger.IsHeldBack)
         {
             LogHeldBack(logger, height);
         }
 
-        _wasHeldBack = isHeldBack;
+        _ledger.IsHeldBack = isHeldBack;
         long nowMs = wall.MonotonicMs();
         if (height >= sourceHeight)
         {

@@ -94,7 +94,9 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
     /// <summary>Nothing of this name is known here.</summary>
     public ApiProblemException Unknown(string what) => new(ApiProblem.NotFound(
         what,
-        store.Chain.KeptHeight is > 1 and var kept ? new NotKeptException(kept).Message : null));
+        desk.IsHeldBack ? ApiProblem.HeldBack
+        : store.Chain.KeptHeight is > 1 and var kept ? new NotKeptException(kept).Message
+        : null));
 
     /// <summary>Refuses a request for something whose past the index does not have yet.</summary>
     /// <param name="part">What is needed.</param>

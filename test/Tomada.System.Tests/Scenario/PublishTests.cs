@@ -59,8 +59,11 @@ public sealed class PublishTests : IAsyncLifetime
         AssertSaid("2 EVSEs: 0 transactions published, 4 unchanged", again);
 
         // The price of the third is said now: all else is there.
-        string priced = await PassedAsync(stop, [.. publish, "--price", "2.5"]);
+        string priced =
+            await PassedAsync(stop, [.. publish, "--price", "2.5", "--currency", "EUR"]);
         AssertSaid("3 EVSEs: 3 transactions published, 4 unchanged", priced);
+        AssertSaid(
+            "0 transactions published", await PassedAsync(stop, [.. publish, "--price", "2.5"]));
 
         await using OutsideProcess station = OutsideProcess.Tomada(
             "station", "--config", Path.Combine(stations, "stations.json"));

@@ -43,6 +43,9 @@ public sealed record PlanWorld(
     /// <summary>The asking car's legs that its request names, with their retail plans.</summary>
     public ImmutableDictionary<LegId, PinnedPlan?> OwnLegs { get; init; } = [];
 
+    /// <summary>Plans as if nothing were reserved, because a wait reveals a reservation.</summary>
+    public bool HidesReservations { get; init; }
+
     /// <summary>The planner's view of it.</summary>
     public PlannerView View()
     {
@@ -106,6 +109,13 @@ public sealed record PlanWorld(
         }
 
         List<TimeWindow> busy = [.. shut];
+        if (HidesReservations)
+        {
+            return Told?.Of(evse).Taken.Any(each => each.Contains(Now)) == true
+                ? [.. busy, new TimeWindow(Now, Now.Plus(TripPlanLimits.OccupiedAssumed))]
+                : busy;
+        }
+
         if (State.Calendar.TryGetValue(evse, out ImmutableArray<Booking> booked))
         {
             // A car without a reservation must make way when the next one's lead time begins.

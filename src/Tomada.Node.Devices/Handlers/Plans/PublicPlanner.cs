@@ -21,17 +21,16 @@ internal sealed class PublicPlanner(
 
     public IEnumerable<HealthFinding> CheckHealth() => _planning.Built?.CheckHealth() ?? [];
 
-    public Reply Plan(PlanRequest request, CancellationToken ct) =>
-        roads.RejectIfDamaged(default) ?? PlanOnRoads(request, ct);
-
-    private Reply PlanOnRoads(PlanRequest request, CancellationToken ct) => _planning.Value.Plan(
-        new MessageId(Guid.CreateVersion7()),
-        request,
-        new PlanWorld(
-            ledger.State, ledger.Now(), Self: default,
-            ImmutableSortedDictionary<EvseId, EvseStatus>.Empty)
-        {
-            Told = outlooks.View,
-        },
-        new PlanBudget(ct.ThrowIfCancellationRequested));
+    public Reply Plan(PlanRequest request, bool hidesReservations, CancellationToken ct) =>
+        roads.RejectIfDamaged(default) ?? _planning.Value.Plan(
+            new MessageId(Guid.CreateVersion7()),
+            request,
+            new PlanWorld(
+                ledger.State, ledger.Now(), Self: default,
+                ImmutableSortedDictionary<EvseId, EvseStatus>.Empty)
+            {
+                Told = outlooks.View,
+                HidesReservations = hidesReservations,
+            },
+            new PlanBudget(ct.ThrowIfCancellationRequested));
 }

@@ -26,8 +26,9 @@ public sealed record FollowSide
     /// <summary>Returns the newest block that a member knows to exist.</summary>
     internal Func<long> NetworkHeight { get; init; } = () => 0;
 
-    /// <summary>Plans a journey; null if the node has no planner.</summary>
-    internal Func<PlanRequest, CancellationToken, Reply>? Plan { get; init; }
+    /// <summary>Plans a journey, with or without hiding reservations; null if nothing can.
+    /// </summary>
+    internal Func<PlanRequest, bool, CancellationToken, Reply>? Plan { get; init; }
 
     /// <summary>The option that names the address, for errors; null for tomada.json.</summary>
     internal string? ListenSetting { get; init; }
@@ -78,7 +79,8 @@ internal sealed class FollowEndpoints(
                 ApiParameter.Wait),
             BlocksAsync);
         Add(ApiRoute.Open("/v1/follow/forecasts", "followForecasts",
-                "Get the CPOs' signed availability forecasts in binary.",
+                "Get the CPOs' signed availability forecasts in binary. It needs a reader token to "
+                    + "return any.",
                 new ApiParameter("after", typeof(long), "The cursor of the previous response.")),
             ForecastsAsync);
         Add(ApiRoute.Audit("/v1/follow/headers", "followHeaders",
@@ -108,7 +110,7 @@ internal sealed class FollowEndpoints(
             ArchiveAsync);
         routes.Post(
             PlanEndpoint.Route, ApiJson.MediaType,
-            new PlanEndpoint(side.Plan, rests: side.Follower is null, wall).PlanAsync);
+            new PlanEndpoint(ledger, side.Plan, rests: side.Follower is null, wall).PlanAsync);
 
         void Add(ApiRoute route, RequestDelegate respond) =>
             routes.Text(route, LogEndpoints.BinaryType, respond);
@@ -193,7 +195,9 @@ internal sealed class FollowEndpoints(
         long after = new ApiQuery(context).Number("after", 0, long.MaxValue) ?? 0;
         using IDisposable share = _forecasts.Take(context, "forecast downloads");
         (long cursor, ImmutableArray<SignedOutlook> forecasts) =
-            side.Forecasts?.After(after, FollowLimits.ForecastsPerResponseMax) ?? (0, []);
+            side.Forecasts is null || ReaderGuard.HidesReservations(context, ledger)
+                ? (0, [])
+                : side.Forecasts.After(after, FollowLimits.ForecastsPerResponseMax);
         await SendAsync(context, ForecastBatch.Codec.Encode(new(cursor, forecasts)));
     }
 

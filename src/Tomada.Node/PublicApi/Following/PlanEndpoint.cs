@@ -1,17 +1,20 @@
 using System.Text.Json;
 using System.Threading.Channels;
 using Tomada.DeviceApi;
+using Tomada.Node.Chain;
 using Tomada.Node.PublicApi.Http;
 
 namespace Tomada.Node.PublicApi.Following;
 
 /// <summary>Plans journeys for anyone, a few at a time. A plan reserves nothing.</summary>
+/// <param name="ledger">Has the readers.</param>
 /// <param name="plan">Runs the planner; null where there is none.</param>
 /// <param name="rests">Whether to pause after each plan for as long as it took, which leaves a
 /// member's processor to consensus.</param>
 /// <param name="wall">The wall clock.</param>
 internal sealed class PlanEndpoint(
-    Func<PlanRequest, CancellationToken, Reply>? plan, bool rests, TimeProvider wall)
+    LedgerClient ledger, Func<PlanRequest, bool, CancellationToken, Reply>? plan, bool rests,
+    TimeProvider wall)
 {
     public const string Path = "/v1/plans";
 
@@ -24,7 +27,7 @@ internal sealed class PlanEndpoint(
     public static ApiRoute Route { get; } = ApiRoute.Open(
         Path, "planJourney",
         "Plan a journey with charging stops. The request and response bodies are those of the MQTT "
-            + "request plan.");
+            + "request plan. Without a reader token, the plan ignores reservations.");
 
     public async Task PlanAsync(HttpContext context)
     {
@@ -76,13 +79,14 @@ internal sealed class PlanEndpoint(
             ?? throw new ApiProblemException(
                 ApiProblem.Busy("The planner is busy. Retry later, or ask a follower."));
         CancellationToken aborted = context.RequestAborted;
+        bool hides = ReaderGuard.HidesReservations(context, ledger);
         await _running.Writer.WriteAsync(true, aborted);
         long begun = wall.GetTimestamp();
         try
         {
             // A plan can take seconds, so it must not hold a pool thread that consensus needs.
             return await Task.Factory.StartNew(
-                () => plan!(request, aborted), aborted, TaskCreationOptions.LongRunning,
+                () => plan!(request, hides, aborted), aborted, TaskCreationOptions.LongRunning,
                 TaskScheduler.Default);
         }
         finally

@@ -19,6 +19,10 @@ internal sealed record ApiProblem(
     /// <summary>The reason of <see cref="Unmade"/>.</summary>
     public const string UnmadeReason = "unmade";
 
+    /// <summary>Explains why a follower without a token lacks something.</summary>
+    public const string HeldBack =
+        "This follower has no valid token, so it lacks the recent blocks. Use a member's node.";
+
     public const string MediaType = "application/problem+json";
 
     public static ApiProblem BadParameter(string field, string allowed, string detail) =>

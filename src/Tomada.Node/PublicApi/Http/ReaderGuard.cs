@@ -54,6 +54,13 @@ internal sealed class ReaderGuard(
         !ledger.IsRestricted || ReaderOf(context, ledger) is not null;
 
     /// <summary>
+    /// Returns whether an open route must hide when EVSEs are reserved. On a quiet network, those
+    /// times alone lead from a parked car to its next stop.
+    /// </summary>
+    public static bool HidesReservations(HttpContext context, LedgerClient ledger) =>
+        !ledger.State.Simulated && ReaderOf(context, ledger) is null;
+
+    /// <summary>
     /// Names what a request may see, for a cache. A visitor's view also changes without a block,
     /// when the delay of a trip ends.
     /// </summary>

@@ -176,8 +176,9 @@ internal sealed class LogEndpoints(
         return note.Bytes;
     }
 
-    private static ApiProblemException NoHead() => new(ApiProblem.Busy(
-        "No checkpoint has a quorum of cosignatures yet. Retry later."));
+    private ApiProblemException NoHead() => new(ApiProblem.Busy(desk.IsHeldBack
+        ? ApiProblem.HeldBack
+        : "No checkpoint has a quorum of cosignatures yet. Retry later."));
 
     private ApiProblemException Missing(long index)
     {

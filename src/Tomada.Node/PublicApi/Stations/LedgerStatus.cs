@@ -16,7 +16,11 @@ namespace Tomada.Node.PublicApi.Stations;
 internal sealed record LedgerStatus(
     string Status, EvseStatusSource Source, Timestamp? ValidUntil)
 {
-    public static LedgerStatus Of(LedgerState state, EvseId id, Evse evse)
+    /// <param name="state">The ledger.</param>
+    /// <param name="id">The EVSE's ID.</param>
+    /// <param name="evse">Its record.</param>
+    /// <param name="hiddenAt">The present time, if no expiry may reveal a reservation.</param>
+    public static LedgerStatus Of(LedgerState state, EvseId id, Evse evse, Timestamp? hiddenAt)
     {
         if (evse.Availability != Availability.Available)
         {
@@ -32,13 +36,15 @@ internal sealed record LedgerStatus(
         }
 
         ImmutableArray<Booking> bookings = state.Calendar.GetValueOrDefault(id, []);
+        Timestamp now = hiddenAt ?? state.Time;
         Timestamp? next = null;
-        foreach (Booking each in bookings.Where(each => state.Time < each.Window.Until))
+        foreach (Booking each in bookings.Where(each => now < each.Window.Until))
         {
             Timestamp shown = new(each.Window.From.UnixMs - state.Rules.LeadMs);
-            if (state.Time >= shown)
+            if (now >= shown)
             {
-                return new("RESERVED", EvseStatusSource.Booking, each.Window.Until);
+                Timestamp? until = hiddenAt is null ? each.Window.Until : null;
+                return new("RESERVED", EvseStatusSource.Booking, until);
             }
 
             next = next is { } earlier && earlier < shown ? earlier : shown;
@@ -48,6 +54,8 @@ internal sealed record LedgerStatus(
             ? new("UNKNOWN", EvseStatusSource.Nobody, null)
             : new(
                 "AVAILABLE", EvseStatusSource.Owner,
-                next is { } first && first < evse.AvailableUntil ? first : evse.AvailableUntil);
+                hiddenAt is null && next is { } first && first < evse.AvailableUntil
+                    ? first
+                    : evse.AvailableUntil);
     }
 }

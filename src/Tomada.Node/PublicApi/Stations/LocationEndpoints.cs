@@ -17,8 +17,10 @@ internal sealed class LocationEndpoints(LedgerClient ledger, LiveSources? live)
         LiveStatus? seen = await LiveStatus.LookAsync(ledger.Self, live, context.RequestAborted);
         LocationSearch search = new(index, state.Evses, query);
         (List<IndexedLocation> items, string? next) = search.FindPage();
+        Timestamp? hiddenAt = HiddenAt(context);
         LocationPageAnswer page = new(
-            items.Select(each => StationAnswers.Location(state, each.Place, each.Evses, seen)),
+            items.Select(
+                each => StationAnswers.Location(state, each.Place, each.Evses, seen, hiddenAt)),
             next,
             state.Size);
         if (query.Clusters is not { } box)
@@ -45,6 +47,7 @@ internal sealed class LocationEndpoints(LedgerClient ledger, LiveSources? live)
         (LedgerState state, LocationIndex index) = ledger.Locations.Read();
         LiveStatus? seen = await LiveStatus.LookAsync(ledger.Self, live, context.RequestAborted);
         Timestamp now = ledger.Now();
+        Timestamp? hiddenAt = HiddenAt(context);
         (List<IndexedLocation> items, string? next) =
             new LocationSearch(index, state.Evses, query).FindPage();
         return new PageAnswer<EvseStatusAnswer>(
@@ -58,11 +61,14 @@ internal sealed class LocationEndpoints(LedgerClient ledger, LiveSources? live)
 
         EvseStatusAnswer Describe(EvseId id, bool isClosed)
         {
-            LedgerStatus status = LedgerStatus.Of(state, id, state.Evses[id]);
+            LedgerStatus status = LedgerStatus.Of(state, id, state.Evses[id], hiddenAt);
             status = seen?.Over(status, state, id) ?? status;
             return new(id, status.Status, status.ValidUntil, isClosed ? true : null);
         }
     }
+
+    private Timestamp? HiddenAt(HttpContext context) =>
+        ReaderGuard.HidesReservations(context, ledger) ? ledger.Now() : null;
 
     private static bool IsClosed(LedgerState state, PutLocation location, Timestamp now) =>
         location.Hours?.FirstClosed(

@@ -44,8 +44,10 @@ internal static class StationAnswers
     /// <param name="place">The location.</param>
     /// <param name="evses">Its EVSEs.</param>
     /// <param name="live">What is seen beyond the ledger; null for the ledger alone.</param>
+    /// <param name="hiddenAt">The present time, if reservations are hidden.</param>
     public static LocationAnswer Location(
-        LedgerState state, PutLocation place, IEnumerable<PutEvse> evses, LiveStatus? live) => new(
+        LedgerState state, PutLocation place, IEnumerable<PutEvse> evses, LiveStatus? live,
+        Timestamp? hiddenAt) => new(
         place.Location,
         place.Location.Company,
         place.Name,
@@ -53,7 +55,7 @@ internal static class StationAnswers
         place.City,
         Coordinates(place.LatitudeE6, place.LongitudeE6),
         place.TimeZone,
-        evses.Select(each => Evse(state, state.Evses[each.Evse], live)));
+        evses.Select(each => Evse(state, state.Evses[each.Evse], live, hiddenAt)));
 
     public static TariffAnswer Tariff(TariffId id, Digest hash, LedgerState state)
     {
@@ -80,10 +82,11 @@ internal static class StationAnswers
         component.PriceMicros,
         component.StepSize);
 
-    private static EvseAnswer Evse(LedgerState state, Evse evse, LiveStatus? live)
+    private static EvseAnswer Evse(
+        LedgerState state, Evse evse, LiveStatus? live, Timestamp? hiddenAt)
     {
         PutEvse published = evse.Published;
-        LedgerStatus status = LedgerStatus.Of(state, published.Evse, evse);
+        LedgerStatus status = LedgerStatus.Of(state, published.Evse, evse, hiddenAt);
         status = live?.Over(status, state, published.Evse) ?? status;
         bool isDraft = published.StationKey == StationKeys.None
             && evse.Availability == Availability.Inoperative;

@@ -78,7 +78,7 @@ internal sealed class PlantedTrips(OneCompany company, long seed)
     public static int CountPlaces(byte[] response) =>
         Count(response, Encoding.ASCII.GetBytes(Mark));
 
-    /// <summary>Counts the ends of the planted windows, as text, in CBOR or in hexadecimal.
+    /// <summary>Counts the times of the planted windows, as text, in CBOR or in hexadecimal.
     /// </summary>
     public int CountWindows(byte[] response) => _times.Sum(time =>
     {
@@ -104,7 +104,9 @@ internal sealed class PlantedTrips(OneCompany company, long seed)
             Evse = Evses[evse],
             SecretHash = LegRequest.HashSecret(s_secret),
         };
-        _times.Add(leg.Window.Until);
+
+        // A status that expires at the start of the lead time would reveal the window too.
+        _times.AddRange(leg.Window.Until, new(from.UnixMs - Rules.Default.LeadMs));
         return leg;
     }
 

@@ -18,6 +18,7 @@ public sealed class WithheldTripTests : IAsyncLifetime
         "/v1/follow/snapshot/{height}/{part}", "/v1/log/{index}/receipt", "/v1/sessions/{**id}",
         "/v1/state", "/v1/state/{path}", "/v1/transactions", "/v1/transactions/{id}",
         "/v1/transactions/{id}/receipt", "/v1/trips", "/v1/trips/{id}", "/v1/waiting",
+        "/v1/locations", "/v1/statuses",
     ];
 
     private readonly TempDirectory _folder = new();
@@ -181,7 +182,8 @@ public sealed class WithheldTripTests : IAsyncLifetime
             {
                 JsonElement network = await follower.ReadAsync("/v1/network");
                 return network.GetProperty("height").GetInt64() == height
-                    && network.GetProperty("follower").TryGetProperty("lagMs", out _) == isWhole;
+                    && network.GetProperty("follower").TryGetProperty("lagMs", out _) == isWhole
+                    && network.GetProperty("follower").TryGetProperty("heldBack", out _) != isWhole;
             });
         }
     }

@@ -138,7 +138,7 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         bool usesPool = false;
         await using PublicApiHost api = await member.ServeAsync(new()
         {
-            Plan = (_, _) =>
+            Plan = (_, _, _) =>
             {
                 usesPool |= Thread.CurrentThread.IsThreadPoolThread;
                 finish.Wait(TimeSpan.FromSeconds(60), CancellationToken.None);
@@ -170,7 +170,7 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
             new(TaskCreationOptions.RunContinuationsAsynchronously);
         await using PublicApiHost api = await member.ServeAsync(new()
         {
-            Plan = (_, ct) =>
+            Plan = (_, _, ct) =>
             {
                 if (first.TrySetResult(ct))
                 {

@@ -92,9 +92,15 @@ public class RestrictedAuditTests
         Assert.Equal(["trip", "session", "energy"], await FindAsync(world.Drivers.Bia));
         Assert.Contains("window", await FindAsync(world.Drivers.Ana));
 
+        await Eventually.UntilAsync(async () => await CountForecastsAsync(member) > 0);
+        Assert.Equal(0, await CountForecastsAsync(null));
+
         // A command with --data gets its own token, although no request is rejected.
         using PublicClient own = PublicClient.Open(world.Network.B.DataDirectory);
         Assert.Single((await own.TripAsync(world.Trip.Id, Stop)).Legs);
+
+        async Task<int> CountForecastsAsync(string? bearer) => ForecastBatch.Codec
+            .Decode((await world.SendAsync("/v1/follow/forecasts", bearer)).Body).Forecasts.Length;
 
         async Task<IEnumerable<string>> FindAsync(string? bearer) =>
             walk.Leaks(await walk.WalkAsync(bearer, skips: "/drive/api/secret"))

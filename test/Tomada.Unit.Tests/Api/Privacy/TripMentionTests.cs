@@ -1,6 +1,9 @@
+using System.Collections.Immutable;
 using System.Text;
 using System.Text.RegularExpressions;
+using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
@@ -58,6 +61,20 @@ public sealed partial class TripMentionTests
             new(Digest.Zero, PriorityClass.Normal, 1_000, [leg]), now, LedgerWorld.Empty().State);
 
         Assert.Equal(Timestamp.Parse("2027-02-04T12:00:00Z"), end);
+    }
+
+    [Fact]
+    public void A_plan_that_hides_reservations_sees_the_same_free_times_after_one()
+    {
+        LedgerWorld ledger = LedgerWorld.WithStations();
+        LegRequest leg = LedgerWorld.Leg(LedgerWorld.Evse(LedgerWorld.B), 3);
+        ledger.Confirm(LedgerWorld.A, leg);
+        PlanWorld world = new(
+            ledger.State, ledger.State.Time, default,
+            ImmutableSortedDictionary<EvseId, EvseStatus>.Empty);
+
+        Assert.Equal([leg.Window], world.View().Busy(leg.Evse));
+        Assert.Empty((world with { HidesReservations = true }).View().Busy(leg.Evse));
     }
 
     private static string TextOf(EntryView entry) => string.Join(
