@@ -44,6 +44,9 @@ internal sealed class ApiClient : IDisposable
 
     public Uri Address => _http.BaseAddress!;
 
+    public void UseToken(string token) =>
+        _http.DefaultRequestHeaders.Authorization = new("Bearer", token);
+
     public async Task<ApiAnswer> GetAsync(string path)
     {
         HttpResponseMessage response = await _http.GetAsync(

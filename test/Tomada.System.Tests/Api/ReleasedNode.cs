@@ -1,6 +1,7 @@
 using System.Net;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
+using Tomada.Api.Public;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
@@ -34,6 +35,11 @@ internal sealed class ReleasedNode : IAsyncDisposable
         (_keys, _store, _metrics, _host) = (keys, store, metrics, host);
         _running = Task.Run(() => loop.RunAsync(_stop.Token));
         Client = new ApiClient(host.Endpoint);
+
+        // The stored network is a real one, and has open trips.
+        Timestamp expires = loop.Desk.WallNow().Plus(TimeSpan.FromDays(1));
+        Client.UseToken(new ReaderToken(loop.Desk.State.Network, keys.IdentityKey, expires)
+            .Sign(keys.SignIdentity));
     }
 
     public ApiClient Client { get; }

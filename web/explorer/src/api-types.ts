@@ -1003,7 +1003,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the CPOs' signed availability forecasts in binary. */
+        /** Get the CPOs' signed availability forecasts in binary. It needs a reader token to return any. */
         get: operations["followForecasts"];
         put?: never;
         post?: never;
@@ -1122,7 +1122,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Plan a journey with charging stops. The request and response bodies are those of the MQTT request plan. */
+        /** Plan a journey with charging stops. The request and response bodies are those of the MQTT request plan. Without a reader token, the plan ignores reservations. */
         post: operations["planJourney"];
         delete?: never;
         options?: never;
@@ -1935,6 +1935,8 @@ export interface components {
              * @description How many of them have no current failure.
              */
             workingSources: number;
+            /** @description True if its source has later blocks, and withholds them because it has no valid token. */
+            heldBack?: boolean;
         };
         /** @description The eMSP accepts a CDR, so that its amount can be netted. */
         LedgerAcceptCdr: {
