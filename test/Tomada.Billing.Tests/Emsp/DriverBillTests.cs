@@ -191,7 +191,7 @@ public sealed class DriverBillTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task After_a_restore_its_month_may_repeat_lines_until_it_is_exported()
+    public async Task After_a_restore_its_month_may_repeat_lines_also_once_it_is_closed()
     {
         Pass(s_day);
         DriverBills joined = EmptyAt(_world.Now.UnixMs);
@@ -206,10 +206,25 @@ public sealed class DriverBillTests : IAsyncDisposable
         Assert.True(restored.MayRepeat(s_november));
         Assert.False(restored.MayRepeat(s_november.Plus(1)));
 
-        await ExportAsync(s_november);
-        Assert.False(restored.MayRepeat(s_november));
+        Assert.True(await restored.CloseAsync(s_november, Stop));
+        Assert.True((await restored.SumAsync(s_november, Stop)).MayRepeat);
+        Assert.True(Bills.MayRepeat(s_november));
 
         DriverBills EmptyAt(long ms) => new(_world.Ledger.Desk, Keeper, ms);
+    }
+
+    [Fact]
+    public async Task A_month_that_was_closed_before_a_restore_repeats_no_lines()
+    {
+        await ChargeAsync("ana", 8);
+        await FollowAsync();
+        Pass(35 * s_day);
+        DriverBills restored = new(_world.Ledger.Desk, Keeper, _world.Now.UnixMs);
+        Assert.True(restored.MayRepeat(s_november));
+
+        await ExportAsync(s_november);
+        Assert.True(await restored.CloseAsync(s_november, Stop));
+        Assert.False(restored.MayRepeat(s_november));
     }
 
     [Fact]

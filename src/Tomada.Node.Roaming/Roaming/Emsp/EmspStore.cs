@@ -35,7 +35,7 @@ internal sealed class EmspStore : IDisposable
             SessionRows.Schema, SessionRows.BackendChanges, TermsRows.Schema, PlanRows.Schema,
             BillRows.Schema, SessionRows.Days, SessionRows.AdHoc,
             OutsidePartyRows.Schema + OutsideLineRows.Schema, OutsideLineRows.PaidByHand,
-            JournalRows.Schema, OutsidePartyRows.TaxTreatment);
+            JournalRows.Schema, OutsidePartyRows.TaxTreatment, BillRows.Repeats);
 
     /// <inheritdoc cref="WriteQueue.Closed"/>
     public Task Closed => _writes.Closed;

@@ -39,6 +39,9 @@ internal sealed class BillRows(SqliteConnection connection)
             WHERE NOT is_unbilled AND open_until_ms IS NULL ORDER BY number;
         """;
 
+    public const string Repeats =
+        "ALTER TABLE bill_exports ADD COLUMN may_repeat INTEGER NOT NULL DEFAULT 0;";
+
     private const string Credits = "bill_credits";
     private const string SelectMarks = "SELECT number, leg, since_ms, tries FROM bill_marks";
 
@@ -105,8 +108,14 @@ internal sealed class BillRows(SqliteConnection connection)
     public List<string> ListExported() =>
         connection.Select("SELECT month FROM bill_exports ORDER BY month", row => row.GetString(0));
 
-    public int AddExported(string month) =>
-        connection.Execute("INSERT OR IGNORE INTO bill_exports VALUES (?1)", month);
+    public int AddExported(string month, bool mayRepeat) => connection.Execute(
+        "INSERT OR IGNORE INTO bill_exports VALUES (?1, ?2)", month, mayRepeat ? 1 : 0);
+
+    /// <summary>Returns whether a closed month can repeat billed lines; null if it is open.
+    /// </summary>
+    public bool? FindMayRepeat(string month) => connection.Select(
+        "SELECT may_repeat FROM bill_exports WHERE month = ?1",
+        row => (bool?)row.GetBoolean(0), month).SingleOrDefault();
 
     /// <summary>Returns the last settlement period that was compared with the bills, or 0.
     /// </summary>

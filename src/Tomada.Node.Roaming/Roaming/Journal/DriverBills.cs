@@ -31,7 +31,8 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper, long?
         await keeper.BookMarksAsync(ct);
         if (hasEnded && !IsClosed(month))
         {
-            await _store.WriteAsync(rows => rows.AddExported($"{month}"), ct);
+            bool mayRepeat = MayRepeat(month);
+            await _store.WriteAsync(rows => rows.AddExported($"{month}", mayRepeat), ct);
         }
 
         return IsClosed(month);
@@ -40,15 +41,20 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper, long?
     /// <summary>
     /// Returns whether a month can have lines that staff have billed already. A restored node books
     /// the changes that it lost again, and does not know which months were closed. A new member
-    /// also starts with an empty directory, but has no earlier sessions.
+    /// also starts with an empty directory, but has no earlier sessions. Closing a month fixes the
+    /// result, because its file is billed only afterwards.
     /// </summary>
     public bool MayRepeat(BillMonth month)
     {
+        if (_store.Read(rows => rows.FindMayRepeat($"{month}")) is { } stored)
+        {
+            return stored;
+        }
+
         LedgerState state = ledger.State();
         return lostBeforeMs is { } lostMs
             && state.MayPrecede(state.Genesis.Draft.Time, lostMs)
             && month.First <= BillMonth.Of(state, state.Clock.ToLedger(new(lostMs))).First
-            && !IsClosed(month)
             && List(month).Any(each => state.MayPrecede(each.Item.StartedAt, lostMs));
     }
 
