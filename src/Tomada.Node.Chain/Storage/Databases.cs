@@ -106,6 +106,9 @@ internal static class Databases
     public static IEnumerable<DatabaseSpec> LocalTo(string dataDirectory) =>
         All.Where(each => !GatewayDatabase.IsRemote(dataDirectory, each.FileName));
 
+    public static bool HoldsDrivers(string fileName) =>
+        All.Any(each => each.HoldsDrivers && each.FileName == fileName);
+
     public static bool HasPageChecksums(string fileName) =>
         All.Any(each => each.HasPageChecksums && each.FileName == fileName);
 }

@@ -261,6 +261,14 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         OmittedBlocks? omitted = keeper is { } member ? databases.FindOmitted(member) : null;
         databases.CopyTo(scratch, Report, omitted);
         AddLoggedBlocks(scratch, votes);
+
+        // This comes last, because opening a copy without the mark would rewrite it.
+        foreach (string name in names[true].Where(files.Includes).Where(Databases.HoldsDrivers))
+        {
+            using SqliteConnection copy = DatabaseSnapshot.Open(Path.Combine(scratch, name));
+            UnusedSpace.Unmark(copy);
+        }
+
         Warnings.AddRange(files.Warnings);
         return (time, omitted, mark);
 

@@ -86,6 +86,13 @@ internal sealed class EventReceiver : EventApplier
 
             // With a rollback journal, a backup of the standby would block every later write.
             database.RunScript("PRAGMA journal_mode = WAL");
+
+            // A draft moves without its log, and closing it would hide a failed checkpoint.
+            if (_written.Contains(name) && database.Number("PRAGMA wal_checkpoint(TRUNCATE)") != 0)
+            {
+                throw new IOException($"Another program is using {database.DataSource}.");
+            }
+
             database.Dispose();
             if (_written.Contains(name))
             {
@@ -172,6 +179,11 @@ internal sealed class EventReceiver : EventApplier
         {
             // Otherwise a large copy writes its index pages and statement journals many times.
             database.RunScript("PRAGMA cache_size = -131072; PRAGMA temp_store = MEMORY;");
+            if (Databases.HoldsDrivers(name))
+            {
+                // Only then is its unused space cleared, so that a takeover need not rewrite it.
+                database.RunScript("PRAGMA journal_mode = WAL");
+            }
         }
 
         database.BeginWrite();

@@ -22,8 +22,12 @@ internal static class UnusedSpace
     public static bool IsClear(SqliteConnection db) =>
         db.Number("SELECT count(*) FROM sqlite_schema WHERE name = ?1", Mark) > 0;
 
-    /// <summary>Rewrites a file of an earlier release once. Without room for two more copies, the
-    /// file stays as it is until the next start.</summary>
+    /// <summary>Removes the mark from a copy that was written without a write-ahead log, because
+    /// its gaps were not cleared. <see cref="ClearOnce"/> then rewrites it.</summary>
+    public static void Unmark(SqliteConnection db) => db.RunScript($"DROP VIEW IF EXISTS {Mark}");
+
+    /// <summary>Rewrites a file without the mark once. Without room for two more copies, the file
+    /// stays as it is until the next start.</summary>
     /// <param name="db">A connection for writing, outside a transaction.</param>
     /// <param name="path">Its file.</param>
     /// <param name="isNew">Whether the file had no tables when it was opened.</param>

@@ -100,7 +100,9 @@ internal sealed class EventReplay(string staging, long? tip) : EventApplier
     {
         PrivateFiles.CreateDirectory(Path.GetDirectoryName(PathOf(schema.Database))!);
         SqliteFiles.Delete(PathOf(schema.Database));
-        Open(schema.Database, SqliteOpenMode.ReadWriteCreate).RunScript(schema.Sql);
+        SqliteConnection database = Open(schema.Database, SqliteOpenMode.ReadWriteCreate);
+        database.RunScript(schema.Sql);
+        UnusedSpace.Unmark(database);
     }
 
     protected override void Delete(string name) => File.Delete(PathOf(name));

@@ -93,6 +93,8 @@ public sealed class LargeChainTests : IDisposable
         using Restoration staged =
             Restoration.Stage(_site.Archive, null, _site.Target, false, BackupSite.Silent);
         Assert.Equal(Dump(_site.Data), Dump(staged.Staging));
+        using SqliteConnection copy = ShippingNode.Connect(staged.Staging, StoreFile.Name);
+        Assert.False(UnusedSpace.IsClear(copy));
     }
 
     [Fact]
@@ -148,7 +150,8 @@ public sealed class LargeChainTests : IDisposable
         using SqliteConnection db =
             SqliteFiles.Connect(Path.Combine(directory, StoreFile.Name), SqliteOpenMode.ReadOnly);
         List<string> lines = db.Select(
-            "SELECT name || ifnull(sql, '') FROM sqlite_schema ORDER BY 1", x => x.GetString(0));
+            "SELECT name || ifnull(sql, '') FROM sqlite_schema WHERE name <> ?1 ORDER BY 1",
+            x => x.GetString(0), UnusedSpace.Mark);
         foreach (string query in (string[])
         [
             """SELECT number || quote("order") FROM counted""",

@@ -2,7 +2,11 @@ using System.Buffers.Binary;
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Backup;
+using Tomada.Node.Hosting;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Tests.Storage;
@@ -65,6 +69,62 @@ public sealed class UnusedSpaceTests : IDisposable
     }
 
     [Fact]
+    public async Task A_row_that_is_deleted_from_a_restored_backup_leaves_no_copy()
+    {
+        using BackupSite site = new();
+        using NodeStore store = NodeStore.Open(site.Data);
+        using Database source = Database.Open(site.Data, EmspStore.Spec);
+        source.Write(db => db.Number("PRAGMA wal_autocheckpoint = 0"));
+        string[] names = source.Write(AddProbe);
+
+        // A copy that exceeds SQLite's cache writes its pages before its header.
+        source.Write(db => db.Execute("CREATE TABLE padding AS SELECT zeroblob(4000000)"));
+        site.BackUp();
+        site.Restore();
+
+        await AssertErasesAsync(site.Target, names);
+    }
+
+    [Fact]
+    public async Task A_row_that_is_deleted_after_a_replay_of_events_leaves_no_copy()
+    {
+        await using ShippingNode node = new();
+        (string Folder, DateTimeOffset At) backup = node.BackUp();
+        using Database source = Database.Open(node.Data, EmspStore.Spec);
+        string[] names = source.Write(AddProbe);
+        node.Ship();
+        node.Replay(backup);
+
+        await AssertErasesAsync(backup.Folder, names);
+    }
+
+    [Fact]
+    public async Task A_standbys_full_copy_needs_no_rewrite_and_keeps_no_deleted_row()
+    {
+        await using ShippingNode node = new();
+        string standby = node.BackUp().Folder;
+        using Database source = Database.Open(node.Data, EmspStore.Spec);
+        string[] names = source.Write(AddProbe);
+        using EventFeed feed = new(node.Data, node.Wall);
+        using NodeStore store = NodeHost.OpenStore(standby);
+        EventsRequest request = new(0, null, History: $"{HistoryRecord.Inspect(standby).Tip}");
+        using (FileStream segment = feed.Read(request, CancellationToken.None).File!)
+        using (FileStream file = File.Create(Path.Combine(standby, EventReceiver.FileName)))
+        {
+            segment.Position = 0;
+            segment.CopyTo(file);
+        }
+
+        store.Write(db => EventReceiver.Apply(standby, db, [], new CopiedPlaces()));
+        using (SqliteConnection copy = ShippingNode.Connect(standby, EmspStore.Spec.FileName))
+        {
+            Assert.True(UnusedSpace.IsClear(copy));
+        }
+
+        await AssertErasesAsync(standby, names);
+    }
+
+    [Fact]
     public async Task A_reader_that_keeps_deleted_rows_on_the_disk_is_reported()
     {
         using Database database = Database.Open(_folder.Path, SpecOf("staff.db"));
@@ -115,12 +175,37 @@ public sealed class UnusedSpaceTests : IDisposable
         return names;
     }
 
+    private string[] AddProbe(SqliteConnection db)
+    {
+        // A copy receives the rows in order, but must still move them within this index.
+        db.RunScript(Probe + "CREATE INDEX probe_sizes ON probe (length(bytes));");
+        return Fill(db);
+    }
+
+    /// <summary>Deletes few rows, because a deletion clears the gap of each page that it changes.
+    /// </summary>
+    private static async Task AssertErasesAsync(string copy, string[] names)
+    {
+        using Database database = Database.Open(copy, EmspStore.Spec);
+        Assert.Equal(names.Length, database.Read(db => db.Number("SELECT count(*) FROM probe")));
+        Assert.Null(await database.PurgeAsync());
+        string mostCopied = CopiesIn(copy).CountBy(name => name).MaxBy(each => each.Value).Key;
+        database.Write(db => db.Execute("DELETE FROM probe WHERE name = ?1", mostCopied));
+
+        Assert.Null(await database.PurgeAsync());
+        Assert.DoesNotContain(mostCopied, CopiesIn(copy));
+
+        // Each name is in the table and in the index.
+        Assert.Equal(2 * (names.Length - 1), CopiesIn(copy).Count());
+    }
+
     private string[] NamesOnDisk() =>
-    [
-        .. Directory.GetFiles(_folder.Path, "*.db").SelectMany(x => new[] { x, x + "-wal" })
+        [.. CopiesIn(_folder.Path).Distinct().Order(StringComparer.Ordinal)];
+
+    private static IEnumerable<string> CopiesIn(string folder) =>
+        Directory.GetFiles(folder, "*.db").SelectMany(x => new[] { x, x + "-wal" })
             .Where(File.Exists)
             .SelectMany(path => Regex.Matches(
                 Encoding.Latin1.GetString(File.ReadAllBytes(path)), "car/[0-9a-f]{16}"))
-            .Select(match => match.Value).Distinct().Order(StringComparer.Ordinal),
-    ];
+            .Select(match => match.Value);
 }
