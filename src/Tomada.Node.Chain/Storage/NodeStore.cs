@@ -85,14 +85,20 @@ public sealed class NodeStore : IDisposable
     /// <exception cref="DataDirectoryException">It is in use, newer than this program, or so
     /// damaged that nothing could be taken over (see <see cref="Salvage"/>).</exception>
     public static NodeStore Open(
-        string dataDirectory, params ImmutableArray<StoreExtension> extensions)
+        string dataDirectory, params ImmutableArray<StoreExtension> extensions) =>
+        OpenWithLog(dataDirectory, extensions, null);
+
+    /// <summary>Does the same as <see cref="Open"/>, with a <see cref="DatabaseSpec.Log"/>.
+    /// </summary>
+    internal static NodeStore OpenWithLog(
+        string dataDirectory, ImmutableArray<StoreExtension> extensions, ILogger? log)
     {
         DataLock directory = DataLock.Take(dataDirectory);
         Database? file = null;
         try
         {
-            (file, Lazy<ChainStore> chain) =
-                OpenFile(dataDirectory, extensions, out Salvaged? salvaged, out string? problem);
+            (file, Lazy<ChainStore> chain) = OpenFile(
+                dataDirectory, extensions, log, out Salvaged? salvaged, out string? problem);
             return new NodeStore(dataDirectory, directory, file, chain.Value)
             {
                 Salvaged = salvaged,
@@ -120,8 +126,8 @@ public sealed class NodeStore : IDisposable
     /// Opens only <c>node.db</c>, in a directory that no node uses, and replays its vote log.
     /// </summary>
     internal static Database OpenFile(
-        string dataDirectory, ImmutableArray<StoreExtension> extensions) =>
-        OpenFile(dataDirectory, extensions, out _, out _).File;
+        string dataDirectory, ImmutableArray<StoreExtension> extensions, ILogger? log = null) =>
+        OpenFile(dataDirectory, extensions, log, out _, out _).File;
 
     /// <summary>Writes the batch to the database; it is on disk when this returns.</summary>
     /// <exception cref="StoreFailedException">It did not get there; the node must stop.</exception>
@@ -188,13 +194,14 @@ public sealed class NodeStore : IDisposable
 
     /// <summary>Opening the chain decodes its newest blocks, so it is done at most once.</summary>
     private static (Database File, Lazy<ChainStore> Chain) OpenFile(
-        string dataDirectory, ImmutableArray<StoreExtension> extensions, out Salvaged? salvaged,
-        out string? logProblem)
+        string dataDirectory, ImmutableArray<StoreExtension> extensions, ILogger? log,
+        out Salvaged? salvaged, out string? logProblem)
     {
         Database file = StoreFile.Open(
             dataDirectory,
             [EvidenceStore.Extension, HeadStore.Extension, RestoreHolds.Extension, .. extensions],
-            out salvaged);
+            out salvaged,
+            log: log);
         try
         {
             Lazy<ChainStore> chain = new(() => new ChainStore(file));

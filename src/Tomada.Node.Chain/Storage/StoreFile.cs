@@ -20,11 +20,12 @@ public static class StoreFile
     /// <param name="extensions">Tables beside the chain's.</param>
     /// <param name="salvaged">What was recovered; null if the file was intact.</param>
     /// <param name="checkedBytesMax">The largest file that is checked completely.</param>
+    /// <param name="log">See <see cref="DatabaseSpec.Log"/>.</param>
     /// <exception cref="DataDirectoryException">A newer version wrote the file, or nothing can be
     /// recovered from it (see <see cref="Salvage"/>).</exception>
     internal static Database Open(
         string dataDirectory, ImmutableArray<StoreExtension> extensions, out Salvaged? salvaged,
-        long checkedBytesMax = NodeLimits.CheckedStoreBytesMax)
+        long checkedBytesMax = NodeLimits.CheckedStoreBytesMax, ILogger? log = null)
     {
         string path = Path.Combine(dataDirectory, Name);
         string mark = Path.Combine(dataDirectory, Salvage.MarkName);
@@ -43,6 +44,7 @@ public static class StoreFile
                 ]
                 : null,
             OnMalformed = found => NoteMalformed(path, mark, found),
+            Log = log,
         };
         salvaged = null;
         if (TryOpen(dataDirectory, spec, out Database? database) is { } why)

@@ -53,7 +53,7 @@ public sealed class BankJournal : IJournalReader, IDisposable
     /// <exception cref="SqliteException">The file is damaged, or the disk is failing.</exception>
     public BankJournal(string dataDirectory)
     {
-        _db = SqliteFiles.Open(dataDirectory, Spec);
+        _db = SqliteFiles.Open(dataDirectory, Spec, out _);
         try
         {
             string path = Path.Combine(dataDirectory, Spec.FileName);

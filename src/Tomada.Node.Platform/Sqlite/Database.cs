@@ -18,6 +18,7 @@ public sealed class Database : IDisposable
     private readonly List<Action> _afterSync = [];
     private readonly DatabaseSpec _spec;
     private readonly string _path;
+    private readonly string? _whyNotClear;
     private readonly SqliteConnection _writer;
     private readonly WriteQueue _queue;
     private readonly TaskCompletionSource _failed =
@@ -29,12 +30,12 @@ public sealed class Database : IDisposable
     private bool _isInWrite;
     private bool _syncs = true;
 
-    /// <inheritdoc cref="SqliteFiles.Open"/>
+    /// <inheritdoc cref="SqliteFiles.Open" path="/summary|/exception"/>
     internal Database(string dataDirectory, DatabaseSpec spec)
     {
         _spec = spec;
         _path = Path.Combine(dataDirectory, spec.FileName);
-        _writer = SqliteFiles.Open(dataDirectory, spec);
+        _writer = SqliteFiles.Open(dataDirectory, spec, out _whyNotClear);
         try
         {
             _revision = Revision.Open(_path, _writer);
@@ -214,10 +215,10 @@ public sealed class Database : IDisposable
             Thread.Sleep(NodeLimits.PurgePauseMs);
         }
 
-        return Read(UnusedSpace.IsClear)
+        return _whyNotClear is null
             ? null
-            : $"{_spec.FileName} is from an earlier version, and could not be rewritten. Free "
-                + "three times its size on the disk, and restart the node.";
+            : $"{_spec.FileName} could not be rewritten when the node started. {_whyNotClear} "
+                + "Restart the node to try again.";
     });
 
     /// <summary>Closes the file. Writes that are still queued fail.</summary>

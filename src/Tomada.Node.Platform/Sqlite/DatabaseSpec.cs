@@ -70,6 +70,9 @@ public sealed record DatabaseSpec(
     /// </summary>
     public bool HoldsDrivers { get; init; }
 
+    /// <summary>Receives the start and the failure of a rewrite that clears that space.</summary>
+    public ILogger? Log { get; init; }
+
     /// <summary>Whether its folder receives the temporary files of the whole process.</summary>
     public bool HoldsTemporaryFiles { get; init; } = true;
 

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Logging.Abstractions;
 using SQLitePCL;
 using Tomada.Common;
 
@@ -8,10 +9,14 @@ namespace Tomada.Node.Sqlite;
 internal static class SqliteFiles
 {
     /// <summary>Creates a file if it is missing, checks it, and migrates it.</summary>
+    /// <param name="dataDirectory">The file's folder.</param>
+    /// <param name="spec">The file.</param>
+    /// <param name="whyNotClear">Why its <see cref="UnusedSpace"/> could not be cleared.</param>
     /// <returns>A connection for writing.</returns>
     /// <exception cref="Common.DataDirectoryException">A newer version wrote the file.</exception>
     /// <exception cref="SqliteException">The file is damaged, or the disk is failing.</exception>
-    public static SqliteConnection Open(string dataDirectory, DatabaseSpec spec)
+    public static SqliteConnection Open(
+        string dataDirectory, DatabaseSpec spec, out string? whyNotClear)
     {
         string path = Path.Combine(dataDirectory, spec.FileName);
         SqliteConnection db = ConnectWriter(path, spec);
@@ -32,11 +37,9 @@ internal static class SqliteFiles
 
             bool isNew = db.Number("SELECT count(*) FROM sqlite_schema") == 0;
             Migrations.Run(db, spec);
-            if (spec.HoldsDrivers)
-            {
-                UnusedSpace.ClearOnce(db, path, isNew);
-            }
-
+            whyNotClear = spec.HoldsDrivers
+                ? UnusedSpace.ClearOnce(db, path, isNew, spec.Log ?? NullLogger.Instance)
+                : null;
             if (spec.UndoesInMemory)
             {
                 db.RunScript("PRAGMA temp_store = MEMORY");

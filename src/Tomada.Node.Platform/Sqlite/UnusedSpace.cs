@@ -7,7 +7,7 @@ namespace Tomada.Node.Sqlite;
 /// Keeps deleted rows out of a file's unused space. SQLite's <c>secure_delete</c> overwrites a row
 /// only where it is now. Earlier copies stay in the gap of each page that it was moved out of.
 /// </summary>
-internal static class UnusedSpace
+internal static partial class UnusedSpace
 {
     /// <summary>The view that a file has if its unused space has always been overwritten.</summary>
     public const string Mark = "unused_space_is_clear";
@@ -31,26 +31,43 @@ internal static class UnusedSpace
     /// <param name="db">A connection for writing, outside a transaction.</param>
     /// <param name="path">Its file.</param>
     /// <param name="isNew">Whether the file had no tables when it was opened.</param>
-    public static void ClearOnce(SqliteConnection db, string path, bool isNew)
+    /// <param name="log">Receives the start of the rewrite and its failure.</param>
+    /// <returns>Null on success, or else why the file is not clear and what to do.</returns>
+    public static string? ClearOnce(SqliteConnection db, string path, bool isNew, ILogger log)
     {
-        if (IsClear(db) || (!isNew && !HasRoom(path)))
+        if (IsClear(db))
         {
-            return;
+            return null;
+        }
+
+        string file = Path.GetFileName(path);
+        if (!isNew && !HasRoom(path))
+        {
+            return Fail("The disk has too little room. Free three times the file's size.", null);
         }
 
         try
         {
             if (!isNew)
             {
+                LogRewriting(log, file);
                 db.RunScript("VACUUM");
                 db.Number("PRAGMA wal_checkpoint(TRUNCATE)");
             }
 
             db.RunScript($"CREATE VIEW IF NOT EXISTS {Mark} AS SELECT 1");
+            return null;
         }
-        catch (SqliteException)
+        catch (SqliteException failure)
         {
-            // The node works without it. An erasure reports the file, and a check finds damage.
+            // The node works without it.
+            return Fail($"{failure.Message.TrimEnd('.')}. {Database.AdviceFor(failure)}", failure);
+        }
+
+        string Fail(string why, Exception? failure)
+        {
+            LogNotRewritten(log, failure, file, why);
+            return why;
         }
     }
 
@@ -86,4 +103,17 @@ internal static class UnusedSpace
     private static bool HasRoom(string path) =>
         new DriveInfo(Path.GetDirectoryName(Path.GetFullPath(path))!).AvailableFreeSpace
             > new FileInfo(path).Length * 5 / 2;
+
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Rewriting {File} once, to remove deleted data. The start waits for this, which "
+            + "can take minutes for a large file.")]
+    private static partial void LogRewriting(ILogger logger, string file);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Cannot rewrite {File} without its deleted data: {Why} The next start tries "
+            + "again. Until then, erasing a driver fails.")]
+    private static partial void LogNotRewritten(
+        ILogger logger, Exception? failure, string file, string why);
 }

@@ -134,8 +134,9 @@ public static class NodeHost
         .AddSingleton(settings)
         .AddSingleton(settings.Config)
         .AddSingleton(_ => NodeKeys.Load(settings.DataDirectory))
-        .AddSingleton(all =>
-            NodeStore.Open(settings.DataDirectory, [.. all.GetServices<StoreExtension>()]))
+        .AddSingleton(all => NodeStore.OpenWithLog(
+            settings.DataDirectory, [.. all.GetServices<StoreExtension>()],
+            all.GetRequiredService<ILogger<NodeStore>>()))
         .AddSingleton(_ => new OutageLog(settings.DataDirectory))
         .AddSingleton(_ => new ChainWatch(settings.Config.Company))
         .AddSingleton<CounterTotals>()

@@ -50,7 +50,8 @@ internal sealed class PairServices(
         PairHost host = new(
             VoteAsync,
             FollowAsync,
-            () => NodeStore.OpenFile(directory, NodeHost.Extensions),
+            () => NodeStore.OpenFile(
+                directory, NodeHost.Extensions, logs.CreateLogger<NodeStore>()),
             record => LocalRestore.Finish(directory, record))
         {
             DescribeHealth = () => _standbyHealth?.Invoke()

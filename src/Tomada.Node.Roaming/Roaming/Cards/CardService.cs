@@ -44,7 +44,7 @@ internal sealed class CardService : IAsyncDisposable
     {
         (Self, _calls, _network, _wall, _log, _cardsMax) =
             (self, calls, network, wall, log, cardsMax);
-        _database = Database.Open(dataDirectory, CardTables.Spec);
+        _database = Database.Open(dataDirectory, CardTables.Spec with { Log = log });
         _aliases = new CardAliases(_database.Read(
             db => db.Select("SELECT alias_key FROM settings", row => row.Blob(0))[0]));
         Own = new OwnCards(_database, wall);

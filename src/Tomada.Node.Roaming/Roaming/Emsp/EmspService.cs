@@ -46,7 +46,8 @@ internal sealed partial class EmspService : IAsyncDisposable
         (_ledger, _calls, _cards, Config, Logger) = (ledger, calls, cards, config, logger);
         _legSources = [options.FindLeg];
         _store = new EmspStore(
-            dataDirectory, rows => rows.Prune(ledger.State().TimeLessOutages(ledger.Now())));
+            dataDirectory, rows => rows.Prune(ledger.State().TimeLessOutages(ledger.Now())),
+            logger);
         Spending = new(ledger, _store.Write(rows => rows.Terms.KeepLimits(config, ledger.Now())));
         Standing = new StandingSender(ledger, calls, sign, config);
         Tariffs = new TariffHistory(ledger, _store, Standing.Follow);

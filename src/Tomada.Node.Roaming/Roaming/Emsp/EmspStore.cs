@@ -20,9 +20,11 @@ internal sealed class EmspStore : IDisposable
 
     /// <param name="dataDirectory">The node's directory.</param>
     /// <param name="everyBatch">Upkeep that shares the sync of other writes.</param>
-    public EmspStore(string dataDirectory, Action<SessionRows>? everyBatch = null)
+    /// <param name="log">See <see cref="DatabaseSpec.Log"/>.</param>
+    public EmspStore(
+        string dataDirectory, Action<SessionRows>? everyBatch = null, ILogger? log = null)
     {
-        _database = Database.Open(dataDirectory, Spec);
+        _database = Database.Open(dataDirectory, Spec with { Log = log });
         _writes = new WriteQueue(_database, EmspLimits.QueueMax, EmspLimits.BatchMax, db =>
         {
             everyBatch?.Invoke(new SessionRows(db, _unsaved));

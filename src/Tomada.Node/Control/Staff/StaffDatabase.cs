@@ -16,9 +16,9 @@ internal sealed class StaffDatabase : IAsyncDisposable
     private readonly WriteQueue _writes;
 
     /// <inheritdoc cref="Database.Open"/>
-    public StaffDatabase(string dataDirectory)
+    public StaffDatabase(string dataDirectory, ILogger? log = null)
     {
-        _database = Database.Open(dataDirectory, StaffTables.Spec);
+        _database = Database.Open(dataDirectory, StaffTables.Spec with { Log = log });
         _writes = new WriteQueue(
             _database, StaffLimits.WritesWaitingMax, StaffLimits.WritesWaitingMax,
             runsInline: true);

@@ -13,7 +13,7 @@ internal sealed class StaffServices : IAsyncDisposable
         Wall = wall;
         Logger = logger;
         Site = new StaffSite(config);
-        Database = new StaffDatabase(dataDirectory);
+        Database = new StaffDatabase(dataDirectory, logger);
         Audit = new AuditLog(Database, wall, logger);
         SignIns = new SignIns(Database, Audit, wall);
         Accounts = new StaffAccounts(Database, wall);

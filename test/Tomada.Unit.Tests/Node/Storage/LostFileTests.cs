@@ -191,7 +191,7 @@ public sealed class LostFileTests
                 case Act.StandbyCopy when file > 0:
                     // A standby has no record of a received file until it takes over.
                     SqliteFiles.Delete(path);
-                    SqliteFiles.Open(Data, s_specs[file]).Dispose();
+                    SqliteFiles.Open(Data, s_specs[file], out _).Dispose();
                     _written[file] = _present[file] = ++_last;
                     Run(Act.Run, choice);
                     break;

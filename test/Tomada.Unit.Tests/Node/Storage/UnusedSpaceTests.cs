@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Logging;
 using Tomada.Node.Backup;
 using Tomada.Node.Hosting;
 using Tomada.Node.Roaming.Emsp;
@@ -44,28 +45,51 @@ public sealed class UnusedSpaceTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Files))]
-    public async Task A_file_of_an_earlier_release_is_rewritten_once(string file)
+    public void A_file_of_an_earlier_release_is_rewritten_once(string file)
     {
         string[] kept;
+        Lines log = new();
         DatabaseSpec released = SpecOf(file) with { WriterSettings = "", HoldsDrivers = false };
         using (Database old = Database.Open(_folder.Path, released))
         {
             string[] names = old.Write(Fill);
             kept = old.Write(db => DeleteSome(db, names));
-            Assert.Contains("earlier version", await old.PurgeAsync(), StringComparison.Ordinal);
+            Assert.True(old.Checkpoint());
             Assert.NotEqual(kept, NamesOnDisk());
         }
 
         long rewritten = OpenAndReadVersion();
         Assert.Equal(kept, NamesOnDisk());
         Assert.Equal(rewritten, OpenAndReadVersion());
+        Assert.StartsWith($"Rewriting {file}", Assert.Single(log.All), StringComparison.Ordinal);
 
         long OpenAndReadVersion()
         {
-            using Database database = Database.Open(_folder.Path, SpecOf(file));
+            using Database database = Database.Open(_folder.Path, SpecOf(file) with { Log = log });
             Assert.Equal(kept.Length, database.Read(db => db.Number("SELECT count(*) FROM probe")));
             return database.Read(db => db.Number("PRAGMA schema_version"));
         }
+    }
+
+    [Fact]
+    public async Task A_failed_rewrite_is_logged_and_fails_an_erasure_with_its_reason()
+    {
+        Lines log = new();
+        DatabaseSpec spec = SpecOf("drivers.db") with { CheckedBytesMax = 0, Log = log };
+        using (Database old = Database.Open(_folder.Path, spec with { HoldsDrivers = false }))
+        using (SqliteConnection db = old.Connect())
+        {
+            // Only this connection can rebuild the index.
+            db.CreateCollation("odd", string.CompareOrdinal);
+            db.RunScript("CREATE INDEX odd_names ON probe (name COLLATE odd)");
+        }
+
+        using Database database = Database.Open(_folder.Path, spec);
+        string? why = await database.PurgeAsync();
+
+        Assert.Contains("no such collation", why, StringComparison.Ordinal);
+        Assert.DoesNotContain("three times", why, StringComparison.Ordinal);
+        Assert.Contains("no such collation", log.All[^1], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -208,4 +232,18 @@ public sealed class UnusedSpaceTests : IDisposable
             .SelectMany(path => Regex.Matches(
                 Encoding.Latin1.GetString(File.ReadAllBytes(path)), "car/[0-9a-f]{16}"))
             .Select(match => match.Value);
+
+    private sealed class Lines : ILogger
+    {
+        public List<string> All { get; } = [];
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception,
+            Func<TState, Exception?, string> formatter) => All.Add(formatter(state, exception));
+    }
 }
