@@ -50,7 +50,12 @@ async function closeMonths(page: Page, grantMoney: () => Promise<unknown>): Prom
     await open(step);
     await expect(page.getByText('This month is not closed')).toBeVisible();
     await glance(page, `a month that is not closed (${step})`);
+    const bills = step === 'drivers' ? page.waitForEvent('download') : undefined;
     await act(page, 'Close month', () => expect(page.getByRole('dialog')).toContainText('January 2020'));
+    if (bills) {
+      expect((await bills).suggestedFilename()).toMatch(/-driver-bills-2020-01\.csv$/);
+    }
+
     expect(await download(page, label)).toMatch(/-2020-01\.csv$/);
   }
 }

@@ -14,8 +14,13 @@
   const chosen = $derived($address.query.get('month') ?? undefined);
   const bills = resource((signal) => control.get('/driver-bills', signal, { month: chosen }));
 
+  const fileOf = (month: string, draft: boolean, restored: boolean) =>
+    urlOf('/driver-bills/file', { month, draft, restored, bom: true });
+
   async function close(month: string, restored: boolean) {
     await control.post('/driver-bills/closed', { month, restored });
+    // The step now counts as done, so staff must have the file.
+    Object.assign(document.createElement('a'), { href: fileOf(month, false, restored), download: '' }).click();
     bills.refresh();
     changed();
   }
@@ -30,7 +35,7 @@
           {month}
           hasEnded={ended}
           isClosed={exported}
-          href={urlOf('/driver-bills/file', { month, draft: !exported, restored: mayRepeat, bom: true })}
+          href={fileOf(month, !exported, mayRepeat)}
           label={$t('export')}
           meaning="close.bills"
           warning={mayRepeat && $t('restored')}

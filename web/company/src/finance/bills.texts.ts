@@ -18,9 +18,9 @@ export const t = texts({
   ],
   close: ['Close month', 'Fechar mês'],
   'close.bills': [
-    'The drivers’ bills of {month} become final, and you can export them for billing. Later charges and '
+    'The drivers’ bills of {month} become final, and their file is downloaded for billing. Later charges and '
     + 'corrections go into a later month. You cannot undo this.',
-    'As cobranças dos motoristas de {month} se tornam definitivas, e você poderá exportá-las. Novas cobranças e '
+    'As cobranças dos motoristas de {month} se tornam definitivas, e o arquivo é baixado. Novas cobranças e '
     + 'correções entram em um mês posterior. Não é possível desfazer.',
   ],
   'close.journal': [
