@@ -16,9 +16,21 @@ public class ContractTests
     private const string NewCard = "components schemas AddCardRequest required";
     private const string Places = "paths /v1/places get";
 
-    /// <summary>Only clients send this field, so every released request is still valid.</summary>
-    private const string OptionalSecret = "/paths//control/v1/notifications/webhook/post"
-        + "/requestBody/content/application/json/schema/required lost \"secret\"";
+    private const string Control = "/paths//control/v1";
+    private const string Request = "post/requestBody/content/application/json/schema";
+    private const string Response = "post/responses/200/content/application/json/schema";
+
+    /// <summary>
+    /// Changes after which every released request is still valid. An omitted value now keeps the
+    /// stored one, and the case that had an optional warning is now rejected.
+    /// </summary>
+    private static readonly string[] s_intended =
+    [
+        $"{Control}/notifications/webhook/{Request}/required lost \"secret\"",
+        $"{Control}/ocpp/power-limits/{Request}/properties/voltageV/default is missing",
+        $"{Control}/devices/{Response}/properties/warning is missing",
+        $"{Control}/devices/tokens/{Response}/properties/warning is missing",
+    ];
 
     /// <summary>The file names of the messages that a node sends start with these words.</summary>
     private static readonly string[] s_toDevices = ["reply-", "command-", "event-", "node."];
@@ -132,7 +144,7 @@ public class ContractTests
         string[] breaks =
         [
             .. Breaks(released, Read(today))
-                .Where(each => !IsOptionalStopLeg(released, each) && each != OptionalSecret),
+                .Where(each => !IsOptionalStopLeg(released, each) && !s_intended.Contains(each)),
         ];
         Assert.True(
             breaks.Length == 0,
