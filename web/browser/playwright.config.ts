@@ -6,7 +6,7 @@ import { isLong } from './test';
 const results = process.env.TOMADA_BROWSER_RESULTS;
 
 /** These start their own nodes. They run first, before the shared network has started. */
-const ownNodes = ['accounts', 'demo', 'nodes', 'partners', 'proofs', 'setup', 'start']
+const ownNodes = ['accounts', 'demo', 'nodes', 'partners', 'proofs', 'setup', 'start', 'withheld']
   .map((name) => `${name}.spec.ts`);
 
 export default defineConfig({

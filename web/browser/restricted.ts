@@ -1,4 +1,4 @@
-// Steps for a real network of two, which withholds recent trips and then restricts its audit.
+// Steps for a network of two that restricts its audit.
 import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { ask, tomada } from './control';
@@ -6,44 +6,6 @@ import type { Company } from './network';
 import { expect, glance } from './test';
 
 const keyFile = (company: Company) => join(company.data, '../auditor.key');
-
-/** A visitor learns why a trip has no stops, and a member signs in to see them. */
-export async function readWithheld(browser: Browser, company: Company): Promise<void> {
-  const tomorrow = (minutes: number) =>
-    new Date((Math.floor(Date.now() / 3_600_000) + 24) * 3_600_000 + minutes * 60_000).toISOString();
-  const hash = '0'.repeat(64);
-  const leg = {
-    evse: 'br-aaa/secret-stop', window: { from: tomorrow(0), until: tomorrow(30) }, energyWh: 20_000,
-    tariff: hash, priceCap: { amount: 6_150, currency: 'BRL' }, secretHash: hash,
-  };
-  const body = { driver: hash, priority: 'NORMAL', decideWithinMs: 60_000, legs: [leg] };
-  // The ledger rejects it, and that must not reveal the stop either.
-  await ask(company, '/transactions', { kind: 'ProposeTrip', body }).catch(() => null);
-
-  const page = await browser.newPage();
-  const main = page.getByRole('main');
-  const why = main.getByText('appear a day after it ends');
-  await page.goto(`${company.address}/#/trips`);
-  await main.getByRole('link', { name: 'Stops not public yet' }).click();
-  await expect(main).toContainText('61.50');
-  await expect(why).toBeVisible();
-  await expect(main).not.toContainText('secret-stop');
-  await glance(page, 'a withheld trip');
-  await page.goto(page.url().replace('/trips/', '/transactions/'));
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('Trip requested');
-  await expect(why).toBeVisible();
-  await glance(page, 'a withheld transaction');
-  await page.goto(`${company.address}/#/governance`);
-  await expect(main.getByText('unless you sign in').first()).toBeVisible();
-
-  await page.getByRole('link', { name: 'Sign in' }).click();
-  await page.getByLabel('Reader token').fill(await tomada('audit', 'token', '--data', company.data));
-  await glance(page, 'the sign-in page of a public audit');
-  await page.getByRole('button', { name: 'Sign in' }).click();
-  await expect(main.getByRole('link', { name: 'secret-stop' })).toBeVisible();
-  await expect(why).toBeHidden();
-  await page.close();
-}
 
 /** The first member votes in the staff app, and the second one with the command. */
 export async function restrictAudit(staff: Page, first: Company, second: Company): Promise<void> {

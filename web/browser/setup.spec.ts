@@ -11,7 +11,7 @@ import { environment, executable, prefix, type Company } from './network';
 import { initNode, startAll } from './node';
 import * as app from './phone';
 import { reservePort } from './ports';
-import { readRestricted, readWithheld, restrictAudit } from './restricted';
+import { readRestricted, restrictAudit } from './restricted';
 import { expect, glance, isLong, test } from './test';
 
 const button = (page: Page, name: string | RegExp) =>
@@ -217,8 +217,6 @@ newNetwork('Aratu', 'Baobá')('an empty company gets to its first CDR and its fi
     });
   });
   await test.step('a session without a voucher', () => askToAccept(page, charger, company, partner!));
-  await test.step('a withheld trip', () => readWithheld(browser, company));
-
   await test.step('a vote for a restricted audit', () => restrictAudit(page, company, partner!));
   await test.step('a trip on the phone', () => driveTrip(phone, charger, members));
   await test.step('the restricted explorer', () => readRestricted(page, browser, company));
