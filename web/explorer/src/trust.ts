@@ -68,8 +68,10 @@ export const differs = () =>
 export const check = (shown: Shown) => judge(() => checker.check(shown));
 
 /** Sends for a transaction's proof before it is drawn, which takes as long as the way to the node. */
-export function prepare<T extends Shown>(shown: T): T {
-  checker.prepare(shown.index);
+export function prepare<T extends Shown & { withheld?: unknown }>(shown: T): T {
+  if (!shown.withheld) {
+    checker.prepare(shown.index);
+  }
   return shown;
 }
 
