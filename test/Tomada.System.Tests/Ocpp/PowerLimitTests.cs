@@ -149,16 +149,17 @@ public class PowerLimitTests
         string location = $"{evse.Location}";
         await LocationPower.SetAsync(world.Folder, new(location, 11_040), world.Ledger.State, Ct);
         await SharesAsync(world, 16 * 230);
+
+        // A third of this is less than any car can take.
+        await LocationPower.SetAsync(world.Folder, new(location, 3_700), world.Ledger.State, Ct);
+        await SharesAsync(world, 6 * 230);
+
         await LocationPower.SetAsync(
             world.Folder, new(location, 11_040, PhaseA: 25), world.Ledger.State, Ct);
         await SharesAsync(world, 25 * 230);
 
         PowerLimitAnswer shown = LocationPower.Read(world.Folder)[0];
         Assert.Equal((5_750, 5_750), (shown.PhaseLimitW, shown.PhaseAllowedW));
-
-        // A third of this is less than any car can take.
-        await LocationPower.SetAsync(world.Folder, new(location, 3_700), world.Ledger.State, Ct);
-        await SharesAsync(world, 6 * 230);
     }
 
     [Fact]
