@@ -34,7 +34,8 @@ onRealNetwork('a visitor learns why a trip has no stops, and a member sees them'
   };
   const body = { driver: hash, priority: 'NORMAL', decideWithinMs: 60_000, legs: [leg] };
   // The ledger rejects it, and that must not reveal the stop either.
-  await ask(company, '/transactions', { kind: 'ProposeTrip', body });
+  const proposal = ask(company, '/transactions', { kind: 'ProposeTrip', body });
+  await expect(proposal).rejects.toThrow('"end":"Decided","outcome":"NotFound"');
 
   const main = page.getByRole('main');
   const why = main.getByText('appear a day after it ends');
