@@ -34,4 +34,12 @@ public sealed record SealedBlock(Digest Digest, Block Block, Seal Seal)
         block = new SealedBlock(read.Digest, read, seal);
         return true;
     }
+
+    /// <summary>Returns the transaction in an entry, or null if it has none.</summary>
+    public static SignedTransaction? TransactionOf(byte[] entry) =>
+        Entry.Codec.TryDecode(entry, out Entry? read, out _)
+        && read is TransactionEntry { Transaction: var bytes }
+        && SignedTransaction.TryDecode(bytes, out SignedTransaction? transaction, out _)
+            ? transaction
+            : null;
 }

@@ -16,7 +16,7 @@ public static class ChainRows
 
     /// <summary>A block that was only read, and its proof.</summary>
     public static StoredAppend Of(SealedBlock block, ConsensusMessage.Decided proof) =>
-        Of(block.Seal, block.Block.Entries.Select(TransactionOf), proof);
+        Of(block.Seal, block.Block.Entries.Select(SealedBlock.TransactionOf), proof);
 
     /// <summary>
     /// A stored block with its proof; null when it is not there, or damaged: then it is remembered
@@ -53,11 +53,4 @@ public static class ChainRows
                 .Select(each => new IndexedTransaction(
                     each.Item!.Id, seal.FirstIndex + each.Index)),
         ]);
-
-    private static SignedTransaction? TransactionOf(byte[] entry) =>
-        Entry.Codec.TryDecode(entry, out Entry? read, out _)
-        && read is TransactionEntry { Transaction: var bytes }
-        && SignedTransaction.TryDecode(bytes, out SignedTransaction? transaction, out _)
-            ? transaction
-            : null;
 }

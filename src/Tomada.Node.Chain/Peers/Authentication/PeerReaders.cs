@@ -23,12 +23,28 @@ internal sealed class PeerReaders(TimeProvider wall)
     /// </summary>
     public byte[][] Filter(Joined? joined, MemberRecord peer, byte[][] frames) =>
         joined?.State() is { } state
-        && (!state.Simulated || state.Rules.RestrictedAudit == true
-            || state.Height < joined.RestrictedAt)
+        && (state.Rules.RestrictedAudit == true || state.Height < joined.RestrictedAt)
+            is var isRestricted
+        && (isRestricted || !state.Simulated)
         && !MayRead(state, peer)
-            ? [.. frames.Select(each => HasNoEntries(each) ? each : KeepOwnTime(state, peer, each))
+            ? [.. frames
+                .Select(each => HasNoEntries(each) ? each : Trim(state, peer, each, isRestricted))
                 .OfType<byte[]>()]
             : frames;
+
+    /// <summary>
+    /// Returns a test for blocks that precede all withheld trips of the state, and that propose
+    /// none. Rejected and archived trips are not in the state.
+    /// </summary>
+    internal static Func<SealedBlock, bool> PublicBlocksOf(LedgerState state)
+    {
+        long cutoffMs = state.Time.UnixMs - (long)ReaderLimits.TripDelay.TotalMilliseconds;
+        long beforeMs = TripEnd.FirstProposedMs(state, cutoffMs);
+        return block => block.Seal.Time.UnixMs < beforeMs
+            && !block.Block.Entries.Any(entry =>
+                SealedBlock.TransactionOf(entry)?.Content.Body is ProposeTrip proposal
+                && TripEnd.Of(proposal, block.Seal.Time, state).UnixMs > cutoffMs);
+    }
 
     private bool MayRead(LedgerState state, MemberRecord peer)
     {
@@ -57,9 +73,11 @@ internal sealed class PeerReaders(TimeProvider wall)
 
     /// <summary>
     /// Keeps the blocks up to the one that ended a former member's membership. A node that was
-    /// offline then would otherwise never learn of its removal.
+    /// offline then would otherwise never learn of its removal. With a public audit it also gets
+    /// the public blocks, because late credits need its ledger's periods to close.
     /// </summary>
-    private static byte[]? KeepOwnTime(LedgerState state, MemberRecord peer, byte[] frame)
+    private static byte[]? Trim(
+        LedgerState state, MemberRecord peer, byte[] frame, bool isRestricted)
     {
         if (KnownCompanies.Of(state, peer) <= Acquaintance.Stranger
             || !PeerMessage.Codec.TryDecode(frame.AsMemory(1), out PeerMessage? message, out _))
@@ -67,20 +85,22 @@ internal sealed class PeerReaders(TimeProvider wall)
             return null;
         }
 
+        Func<SealedBlock, bool>? isPublic = null;
         return message switch
         {
-            PeerMessage.Voting { Message: ConsensusMessage.Decided one } when IsOwn(one) => frame,
-            PeerMessage.BlockAnswer { Blocks: [var first, ..] } answer when IsOwn(first) =>
+            PeerMessage.Voting { Message: ConsensusMessage.Decided one } when Keeps(one) => frame,
+            PeerMessage.BlockAnswer { Blocks: [var first, ..] } answer when Keeps(first) =>
                 PeerFrame.Of(
                     (FrameKind)frame[0],
                     PeerMessage.Codec.Encode(
-                        new PeerMessage.BlockAnswer([.. answer.Blocks.TakeWhile(IsOwn)]))),
+                        new PeerMessage.BlockAnswer([.. answer.Blocks.TakeWhile(Keeps)]))),
             _ => null,
         };
 
-        bool IsOwn(ConsensusMessage.Decided decided) =>
+        bool Keeps(ConsensusMessage.Decided decided) =>
             SealedBlock.TryRead(decided.Value, out SealedBlock? block)
-            && block.Seal.Time <= state.Parties[peer.Company].Since;
+            && (block.Seal.Time <= state.Parties[peer.Company].Since
+                || (!isRestricted && (isPublic ??= PublicBlocksOf(state))(block)));
     }
 
     private static bool HasNoEntries(byte[] frame) =>

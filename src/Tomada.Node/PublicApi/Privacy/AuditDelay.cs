@@ -84,10 +84,8 @@ internal sealed class AuditDelay(
             ? known
             : _age = new Age(
                 cutoffMs,
-                state.Trips.Values.Where(trip => TripEnd.Of(trip, []).UnixMs > cutoffMs)
-                    .Select(trip => trip.ProposedAt.UnixMs)
-                    .Append(cutoffMs - TripEnd.LongestMs(state))
-                    .Min());
+                Math.Min(
+                    TripEnd.FirstProposedMs(state, cutoffMs), cutoffMs - TripEnd.LongestMs(state)));
     }
 
     private Timestamp? EndOf(HistoryView view, TripId id) => view.Trip(id) is { } whole

@@ -3,10 +3,13 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Node.Handlers.Plans;
+using Tomada.Node.Peers.Authentication;
 using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
+using Tomada.Replication;
 using Tomada.Testing.Driver;
 
 namespace Tomada.Api.Tests.Privacy;
@@ -61,6 +64,33 @@ public sealed partial class TripMentionTests
             new(Digest.Zero, PriorityClass.Normal, 1_000, [leg]), now, LedgerWorld.Empty().State);
 
         Assert.Equal(Timestamp.Parse("2027-02-04T12:00:00Z"), end);
+    }
+
+    [Theory]
+    [InlineData(1, 2)]
+    [InlineData(99, 1)]
+    public void A_former_member_gets_the_blocks_of_a_trip_a_day_after_it(int evse, int withheld)
+    {
+        LedgerWorld ledger = LedgerWorld.WithStations();
+        LegRequest leg = LedgerWorld.Leg(LedgerWorld.Evse(LedgerWorld.B, evse), 3);
+
+        // EVSE 99 does not exist, so that trip is rejected and no later block can mention it.
+        ledger.Submit(LedgerWorld.A, LedgerWorld.Trip(leg));
+        ledger.Append();
+        AppliedBlock[] blocks = [.. ledger.Blocks];
+        Assert.Equal(blocks[^2..][..withheld], Withheld());
+
+        ledger.AppendAt(leg.Window.Until.Plus(TimeSpan.FromHours(23)));
+        Assert.Contains(blocks[^2], Withheld());
+
+        ledger.AppendAt(leg.Window.Until.Plus(TimeSpan.FromHours(25)));
+        Assert.Empty(Withheld());
+
+        AppliedBlock[] Withheld() =>
+        [
+            .. blocks.Where(each => !PeerReaders.PublicBlocksOf(ledger.State)(
+                new SealedBlock(each.Digest, each.Block, each.Seal))),
+        ];
     }
 
     [Fact]

@@ -1,7 +1,7 @@
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Node.PublicApi.Privacy;
+namespace Tomada.Node.Common;
 
 /// <summary>
 /// Computes when a trip's stops are all in the past. A canceled or rejected trip counts with its
@@ -26,6 +26,12 @@ internal static class TripEnd
                 .Max(leg => leg.Window.Until.UnixMs),
             proposedAt.UnixMs,
             proposedAt.UnixMs + HorizonMs(state)));
+
+    /// <summary>Returns the time at which the oldest trip that ends after a cutoff was proposed.
+    /// It is <see cref="long.MaxValue"/> if the state has none.</summary>
+    public static long FirstProposedMs(LedgerState state, long cutoffMs) =>
+        state.Trips.Values.Where(trip => Of(trip, []).UnixMs > cutoffMs)
+            .Select(trip => trip.ProposedAt.UnixMs).DefaultIfEmpty(long.MaxValue).Min();
 
     /// <summary>
     /// Returns the longest time from a proposal to its trip's end: a leg can begin at the horizon,
