@@ -1,4 +1,4 @@
-# Written by test/Tomada.Unit.Tests/DeviceApi from src/Tomada.DeviceApi/Contract.
+# Written by test/Tomada.Unit.Tests/DeviceApi from src/Core/DeviceApi/Contract.
 asyncapi: "3.0.0"
 info:
   title: "Tomada device interface"

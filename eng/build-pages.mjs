@@ -1,4 +1,4 @@
-// Builds the web apps in web/ into src/Tomada.Node/wwwroot, unless they are up to date.
+// Builds the web apps in web/ into src/Server/wwwroot, unless they are up to date.
 // Usage: node eng/build-pages.mjs
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, openSync, readdirSync, utimesSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { install, modifiedMs, npm } from './npm.mjs';
 const root = join(import.meta.dirname, '..');
 const web = join(root, 'web');
 const artifacts = join(root, 'artifacts');
-const page = join(root, 'src/Tomada.Node/wwwroot/index.html');
+const page = join(root, 'src/Server/wwwroot/index.html');
 
 /**
  * Locks a file until this process exits, as lock_stdin in prerequisites.sh does. Node has no file

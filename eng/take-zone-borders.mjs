@@ -1,5 +1,5 @@
 // Converts the table of the npm package @photostructure/tz-lookup to the format that
-// src/Tomada.Import/Zones/README.md describes.
+// src/Libraries/Import/Zones/README.md describes.
 // Usage: node eng/take-zone-borders.mjs FOLDER-OF-THE-PACKAGE
 import assert from 'node:assert';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -42,7 +42,7 @@ for (const { index, group, size, north, west } of squares) {
 const perLine = 16;
 const lines = Array.from({ length: Math.ceil(numbers.length / perLine) }, (_, i) =>
   numbers.slice(i * perLine, (i + 1) * perLine).join(' '));
-writeFileSync(join(import.meta.dirname, '../src/Tomada.Import/Zones/borders.txt'), [
+writeFileSync(join(import.meta.dirname, '../src/Libraries/Import/Zones/borders.txt'), [
   `From ${name} ${version}. (c) OpenStreetMap contributors, ODbL 1.0.`,
   zones.join('\n'),
   `${lines.join('\n')}\n`,

@@ -1,12 +1,12 @@
 #:package NodaTime
 
 // Takes the time zones out of the NodaTime package that Directory.Packages.props names, into a file
-// named by their version (src/Tomada.Ledger/Tariffs/Zones/README.md):
+// named by their version (src/Core/Ledger/Tariffs/Zones/README.md):
 //
 //     dotnet run eng/take-zones.cs
 using NodaTime.TimeZones;
 
-const string Folder = "src/Tomada.Ledger/Tariffs/Zones";
+const string Folder = "src/Core/Ledger/Tariffs/Zones";
 if (!Directory.Exists(Folder))
 {
     Console.Error.WriteLine($"take-zones: run it from the folder that holds {Folder}");

@@ -48,7 +48,7 @@ const common = new RegExp(String.raw`node_modules/(svelte|@lucide)/|/shared/(`
 export default defineConfig({
   plugins: [svelte(), contentSecurityPolicy, qrWorker, shell('index', 'drive', 'company')],
   build: {
-    outDir: '../src/Tomada.Node/wwwroot',
+    outDir: '../src/Server/wwwroot',
     emptyOutDir: true,
     reportCompressedSize: false,
     target: ['es2022', 'safari16'],

@@ -54,7 +54,7 @@ export const data = [
     name: 'Noto Sans 2.004',
     license: 'OFL-1.1',
     note: 'The font of PDF invoices, reduced to Latin, Greek and Cyrillic letters.',
-    files: ['../../../src/Tomada.Settlement/Invoices/Fonts/OFL.txt'],
+    files: ['../../../src/Libraries/Settlement/Invoices/Fonts/OFL.txt'],
   },
   {
     name: 'GeoNames',
@@ -77,7 +77,7 @@ export const data = [
     license: 'ODbL-1.0',
     copyright: 'Copyright OpenStreetMap contributors',
     note: 'From timezone-boundary-builder, as simplified by @photostructure/tz-lookup (CC0). The\n'
-      + 'table is src/Tomada.Import/Zones/borders.txt in the source code of Tomada. Its license\n'
+      + 'table is src/Libraries/Import/Zones/borders.txt in the source code of Tomada. Its license\n'
       + 'is at https://opendatacommons.org/licenses/odbl/1-0/',
   },
   {

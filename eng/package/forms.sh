@@ -2,7 +2,7 @@
 # output folder), work (a temporary folder), made (the results, each as "file|install command") and
 # compiled (an executable to use instead of compiling one).
 
-program=src/Tomada.Cli/Tomada.Cli.csproj
+program=src/Tools/Cli/Tomada.Cli.csproj
 notices=THIRD-PARTY-NOTICES.txt
 
 # Checks for the Debian tools that a format needs.

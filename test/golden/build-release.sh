@@ -17,7 +17,7 @@ if [ ! -e "$folder/built" ]; then
   # Earlier releases target .NET 10. Today's SDK builds them, and today's runtime runs them.
   rm -f "$folder/global.json"
   # Without SourceRevisionId, the program would report the commit of the surrounding checkout.
-  "$root/eng/build.sh" "$folder/src/Tomada.Cli" -p:SkipPages=true -p:RunAnalyzers=false \
+  "$root/eng/build.sh" "$folder/src/Tools/Cli" -p:SkipPages=true -p:RunAnalyzers=false \
     -p:RollForward=Major "-p:SourceRevisionId=$commit" >&2 9>&-
   touch "$folder/built"
 fi

@@ -38,7 +38,7 @@ test('the links cover every block once, and only routine blocks share one', () =
 });
 
 test('the page has a text for each check of the demo, and for no other', () => {
-  const folder = join(import.meta.dirname, '../../src/Tomada.Demo/Scenario');
+  const folder = join(import.meta.dirname, '../../src/Tools/Demo/Scenario');
   const source = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8')).join();
   const created = /(?:Exactly|Target|Compare|RestartAsync)\(\s*(?:[\w.]+, )?"([a-z0-9-]+)"/g;
   const onlyInTheTable = ['consensus-p95', 'total-time'];

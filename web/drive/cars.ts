@@ -5,8 +5,8 @@ let read: Promise<Vehicle[]> | undefined;
 
 export function readVehicles(): Promise<Vehicle[]> {
   read ??= Promise.all([
-    import('../../src/Tomada.Routing/DemoData/cars.json'),
-    import('../../src/Tomada.Routing/CarData/models.json'),
+    import('../../src/Core/Routing/DemoData/cars.json'),
+    import('../../src/Core/Routing/CarData/models.json'),
   ]).then((files) =>
     files
       .flatMap((file) => file.default as Vehicle[])

@@ -13,7 +13,7 @@ public sealed class OpenApiTests(OneCompany company)
     public async Task The_document_is_what_the_code_makes()
     {
         string path = Path.Combine(
-            Release.Root, "src", "Tomada.Node", "PublicApi", "openapi.json");
+            Release.Root, "src", "Server", "PublicApi", "openapi.json");
         string made = await ApiDocument.MakeAsync(company.Host.Routes);
         if (Environment.GetEnvironmentVariable("REWRITE") == "1")
         {

@@ -34,8 +34,8 @@ END
 stub npm << 'END'
 printf '%s ' "$1" >> "$CALLS"
 [ -z "$STUB_FAILS$NODE_ENV" ] || exit 1
-mkdir -p node_modules ../src/Tomada.Node/wwwroot
-[ "$1" = ci ] || touch ../src/Tomada.Node/wwwroot/index.html
+mkdir -p node_modules ../src/Server/wwwroot
+[ "$1" = ci ] || touch ../src/Server/wwwroot/index.html
 END
 stub dotnet << 'END'
 output=$CLONE/artifacts/bin/Tomada.Cli/release

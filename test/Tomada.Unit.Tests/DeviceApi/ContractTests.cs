@@ -70,7 +70,7 @@ public class ContractTests
     [Fact]
     public void The_document_is_what_the_code_makes() => IsPublished(
         "docs/asyncapi.yaml",
-        "# Written by test/Tomada.Unit.Tests/DeviceApi from src/Tomada.DeviceApi/Contract.\n"
+        "# Written by test/Tomada.Unit.Tests/DeviceApi from src/Core/DeviceApi/Contract.\n"
         + YamlText.Of(VehicleSchema.AddTo(AsyncApi.Document())));
 
     [Theory]

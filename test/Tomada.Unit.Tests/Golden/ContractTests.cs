@@ -41,14 +41,14 @@ public class ContractTests
     public void Every_released_control_route_parameter_and_field_remains()
     {
         using Unpacked released = Release.Of(ReleasedProgram.Latest).Unpack(Archive);
-        AssertKept(released[ControlApi], Today("src/Tomada.Node/Control", OpenApi));
+        AssertKept(released[ControlApi], Today("src/Server/Control", OpenApi));
     }
 
     [Fact]
     public void Every_released_route_parameter_and_field_remains()
     {
         using Unpacked released = Release.Of(ReleasedProgram.Latest).Unpack(Archive);
-        AssertKept(released[OpenApi], Today("src/Tomada.Node/PublicApi", OpenApi));
+        AssertKept(released[OpenApi], Today("src/Server/PublicApi", OpenApi));
     }
 
     [Fact]

@@ -18,7 +18,7 @@ public sealed class RuleKeysTests
     [Fact]
     public void No_message_was_reworded_without_its_entry()
     {
-        string folder = Path.Combine(SmallData.Root, "src", "Tomada.Import");
+        string folder = Path.Combine(SmallData.Root, "src", "Libraries", "Import");
         string code = string.Concat(Directory.GetFiles(folder, "*.cs", SearchOption.AllDirectories)
             .Where(file => Path.GetFileName(file) != "RuleKeys.cs")
             .Select(file => Regex.Replace(File.ReadAllText(file), @"""\s*\+\s*\$?""", "")));

@@ -103,7 +103,7 @@ public partial class ArchitectureTests
     [Fact]
     public void Pure_projects_import_only_the_runtime_and_each_other() => Faults.AssertNone(
         from name in s_pure
-        from file in Repository.Files($"src/Tomada.{name}", ".cs")
+        from file in Repository.Files($"src/Core/{name}", ".cs")
         from line in Repository.Lines(file)
         let imported = Using().Match(line)
         where imported.Success && imported.Groups[1].Value is not ("System" or "Tomada")
@@ -122,7 +122,7 @@ public partial class ArchitectureTests
     public void Only_routing_counts_in_fractions() => Faults.AssertNone(
         from name in s_pure
         where name != "Routing"
-        from file in Repository.Files($"src/Tomada.{name}", ".cs")
+        from file in Repository.Files($"src/Core/{name}", ".cs")
         from line in Repository.Lines(file)
         where Fraction().IsMatch(SourceCode.WithoutWords(line))
         select $"{file} uses a fraction: {line.Trim()}");

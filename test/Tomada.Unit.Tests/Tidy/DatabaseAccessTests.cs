@@ -6,7 +6,7 @@ namespace Tomada.Tidy.Tests;
 public class DatabaseAccessTests
 {
     private static readonly string[] s_ignored =
-        ["src/Tomada.Node.Platform/Sqlite/", "src/Tomada.Node.Finance/Postgres/"];
+        ["src/Node/Platform/Sqlite/", "src/Node/Finance/Postgres/"];
 
     [Theory]
     [InlineData(@"new SqliteConnection\b|SqliteConnection\?? \w+ = new\b|ConnectionStringBuilder")]

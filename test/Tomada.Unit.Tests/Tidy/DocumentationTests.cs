@@ -10,7 +10,7 @@ public partial class DocumentationTests
     {
         string[] types =
         [
-            .. from file in Repository.Files("src/Tomada.Transparency", ".cs")
+            .. from file in Repository.Files("src/Core/Transparency", ".cs")
                from type in Types(Repository.Lines(file))
                select $"{file}: {type}",
         ];

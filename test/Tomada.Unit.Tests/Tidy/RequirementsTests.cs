@@ -37,7 +37,7 @@ public partial class RequirementsTests
     }
 
     [Theory]
-    [InlineData("[a](../README.md)", "[b](../../src/Tomada.Cli/Program.cs)", "`./tomada demo`", 0)]
+    [InlineData("[a](../README.md)", "[b](../../src/Tools/Cli/Program.cs)", "`./tomada demo`", 0)]
     [InlineData("[a](none.md)", "[b](../../src/None.cs)", "`./tomada demo`", 2)]
     [InlineData("a", "[b](../README.md)", "demo", 3)]
     [InlineData("a", "b", "`./tomada plan salvador`", 3)]

@@ -8,7 +8,7 @@ public class SessionStateTests
 {
     /// <summary>Outside its project, the compiler already rejects the assignments.</summary>
     [Theory]
-    [InlineData("src/Tomada.Charging", @"(?<!\w\? )\b(State|Hold|EmspWait|LegacyReview) =( |$)")]
+    [InlineData("src/Core/Charging", @"(?<!\w\? )\b(State|Hold|EmspWait|LegacyReview) =( |$)")]
     [InlineData("src", @"new CpoSession\(|CpoSession\?? \w+ = new\(")]
     public void Only_the_lifecycle_sets_the_state_of_a_session(string folder, string pattern) =>
         Faults.AssertNone(

@@ -40,7 +40,7 @@ public class ReadmeTests
     {
         string program = File.ReadAllText(file);
         string[] parts = File.ReadAllText(Path.Combine(
-            Release.Root, "src", "Tomada.Transparency", "README.md"))
+            Release.Root, "src", "Core", "Transparency", "README.md"))
             .Split("```");
         string[] examples = [.. parts.Where((_, i) => i % 2 == 1)];
         foreach (string example in examples)

@@ -6,7 +6,7 @@ import { describe } from '../src/settings/audit';
 import { t } from '../src/settings/audit.texts';
 
 const read = (path: string) =>
-  readFileSync(new URL(`../../../src/Tomada.Node/Control/${path}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../src/Server/Control/${path}`, import.meta.url), 'utf8');
 
 test('every change through the control API has a name', () => {
   const { paths } = JSON.parse(read('openapi.json')) as

@@ -168,7 +168,7 @@ test('Stopping reservations is not described as an outage', () => {
 });
 
 test('Every kind of the contract has its sentence', () => {
-  const file = join(import.meta.dirname, '../../../src/Tomada.Node/PublicApi/openapi.json');
+  const file = join(import.meta.dirname, '../../../src/Server/PublicApi/openapi.json');
   const { components } = JSON.parse(readFileSync(file, 'utf8')) as {
     components: { schemas: Record<string, { properties: Record<string, Union> }> };
   };

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import demo from '../../../src/Tomada.Routing/DemoData/sites.json';
+import demo from '../../../src/Core/Routing/DemoData/sites.json';
 import { landOf } from './land';
 import { spotOf } from './mercator';
 

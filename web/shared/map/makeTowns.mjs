@@ -30,5 +30,5 @@ const rows = cities
     ...[y * 1000, x * 1000, population / 1000].map(Math.round),
   ]);
 writeFileSync(
-  join(import.meta.dirname, '../../../src/Tomada.Routing/Atlas/towns.json'),
+  join(import.meta.dirname, '../../../src/Core/Routing/Atlas/towns.json'),
   `[\n${rows.map((row) => JSON.stringify(row)).join(',\n')}\n]\n`);

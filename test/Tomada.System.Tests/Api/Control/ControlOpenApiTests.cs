@@ -20,7 +20,7 @@ namespace Tomada.Api.Tests.Control;
 public sealed class ControlOpenApiTests(OneCompany company)
 {
     private static readonly string s_document =
-        Path.Combine(Release.Root, "src", "Tomada.Node", "Control", "openapi.json");
+        Path.Combine(Release.Root, "src", "Server", "Control", "openapi.json");
 
     private static readonly string s_manual =
         Path.Combine(Release.Root, "docs", "reference", "control-api.md");

@@ -292,11 +292,11 @@ routes() {
   token=$(cat aratu/control.token)
   while read -r path; do
     ok '^[234]' status "$explorer$path"
-  done < <(grep -oP '"\K/v1/[^"{ ]+(?=": *\{)' "$1/src/Tomada.Node/PublicApi/openapi.json" \
+  done < <(grep -oP '"\K/v1/[^"{ ]+(?=": *\{)' "$1/src/Server/PublicApi/openapi.json" \
     | grep -vE 'stream|/events$')
   while read -r path; do
     ok '^[234]' status -H "Authorization: Bearer $token" "$control$path"
-  done < <(grep -oP '"\K/control/v1/[^"{ ]+(?=": *\{)' "$1/src/Tomada.Node/Control/openapi.json")
+  done < <(grep -oP '"\K/control/v1/[^"{ ]+(?=": *\{)' "$1/src/Server/Control/openapi.json")
   ok 'tomada_' get "http://$(grep -oP '"metrics": *"\K[^"]+' aratu/endpoints.json)/metrics"
   ok '<html' get "$explorer/"
 }

@@ -44,7 +44,7 @@ public partial class ErrorReferenceTests
 
     [Fact]
     public void The_page_lists_every_problem_type_of_the_public_API() => Assert.Equal(
-        Repository.Files("src/Tomada.Node/PublicApi", ".cs")
+        Repository.Files("src/Server/PublicApi", ".cs")
             .SelectMany(file => ProblemType().Matches(string.Join('\n', Repository.Lines(file))))
             .Select(match => match.Groups[1].Value)
             .Append("status-NNN")
