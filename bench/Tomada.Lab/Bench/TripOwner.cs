@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Tomada.Api.Control;
 using Tomada.Demo.Scenario;
 using Tomada.Ledger;
-using Tomada.Node.Handlers.Stations;
+using Tomada.Node.Roaming.Cpo.Reservations;
 using Tomada.Primitives;
 
 namespace Tomada.Lab.Bench;

@@ -41,7 +41,13 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
     private readonly Lock _gate = new();
     private readonly HashSet<string> _running = [];
     private readonly Dictionary<string, Failure> _failures = [];
+    private readonly TaskCompletionSource _failed =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     private TimeSpan _sweepAt;
+
+    /// <summary>Fails if a transaction of <see cref="TryStart"/> throws.</summary>
+    public Task Failed => _failed.Task;
 
     /// <summary>Whether no transaction is in flight.</summary>
     public bool IsIdle => Read(() => _running.Count == 0);
@@ -60,25 +66,29 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
         Read(() => _failures.GetValueOrDefault(key)?.Rejections > 0);
 
     /// <summary>Submits a transaction and waits for its end, unless it must still wait.</summary>
-    public async Task<SubmitResult> SubmitAsync(string key, Body body, CancellationToken ct)
+    public async Task<SubmitResult> SubmitAsync(string key, Body body, CancellationToken ct) =>
+        Begin(key, body) ?? await SendAsync(key, body, ct);
+
+    /// <summary>Submits a transaction in the background. Returns false if it must still wait.
+    /// </summary>
+    public bool TryStart(string key, Body body, CancellationToken ct, Action? ended = null)
     {
-        if (Begin(key, body) is { } waiting)
-        {
-            return waiting;
-        }
+        bool isSent = Begin(key, body) is null;
+        _ = isSent ? RunAsync() : null;
+        return isSent;
 
-        Submission end;
-        try
+        async Task RunAsync()
         {
-            end = await ledger.Submit(body, ct);
+            try
+            {
+                await SendAsync(key, body, ct).ConfigureAwait(false);
+                ended?.Invoke();
+            }
+            catch (Exception defect) when (!ct.IsCancellationRequested)
+            {
+                _failed.TrySetException(defect);
+            }
         }
-        catch
-        {
-            _ = Read(() => _running.Remove(key));
-            throw;
-        }
-
-        return new SubmitResult(end, End(key, body, end), WasSent: true);
     }
 
     /// <summary>
@@ -191,6 +201,22 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
             { } window when now < window.Until => window.Until,
             { } window => new Timestamp(window.Until.UnixMs + state().Rules.SessionGraceMs),
         };
+    }
+
+    private async Task<SubmitResult> SendAsync(string key, Body body, CancellationToken ct)
+    {
+        Submission end;
+        try
+        {
+            end = await ledger.Submit(body, ct).ConfigureAwait(false);
+        }
+        catch
+        {
+            _ = Read(() => _running.Remove(key));
+            throw;
+        }
+
+        return new SubmitResult(end, End(key, body, end), WasSent: true);
     }
 
     private TimeSpan Limit(TimeSpan delay, Body body)

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -7,12 +8,13 @@ using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
 
 /// <summary>Lets the CPO free an EVSE whose driver has not arrived.</summary>
-internal sealed class NoShowEndpoint(CompanyDevices devices, LedgerClient ledger)
+internal sealed class NoShowEndpoint(CompanyDevices devices, LedgerClient ledger, CpoService cpo)
 {
     public static void Map(ControlRoutes routes, Func<NoShowEndpoint> self) => routes.Submit(
         new("/no-shows", "freeEvse", StaffRole.Operate,
@@ -24,7 +26,8 @@ internal sealed class NoShowEndpoint(CompanyDevices devices, LedgerClient ledger
     {
         IReadOnlyList<StationShown> stations = await devices.StationsAsync(stop);
         return TryMake(
-            ledger.State, ledger.Now(), request.Evse, stations, out var free, out var why)
+            ledger.State, ledger.Now(), request.Evse, stations, cpo.Delays.Find, out var free,
+            out var why)
             ? free
             : throw ControlProblem.BadRequest(why);
     }
@@ -34,6 +37,7 @@ internal sealed class NoShowEndpoint(CompanyDevices devices, LedgerClient ledger
     /// <param name="now">On the ledger clock.</param>
     /// <param name="name">The EVSE, with or without its company.</param>
     /// <param name="stations">This company's stations.</param>
+    /// <param name="findArrival">Returns the arrival that a leg's driver has reported.</param>
     /// <param name="free">The transaction, when the result is true.</param>
     /// <param name="why">Otherwise the error for the operator.</param>
     internal static bool TryMake(
@@ -41,6 +45,7 @@ internal sealed class NoShowEndpoint(CompanyDevices devices, LedgerClient ledger
         Timestamp now,
         string name,
         IReadOnlyList<StationShown> stations,
+        Func<LegId, Timestamp?> findArrival,
         [NotNullWhen(true)] out BreakLeg? free,
         [NotNullWhen(false)] out string? why)
     {
@@ -75,6 +80,15 @@ internal sealed class NoShowEndpoint(CompanyDevices devices, LedgerClient ledger
         if (evse.Shown.Status is not (EvseStatus.Reserved or EvseStatus.Available))
         {
             why = $"evse: {evse.Evse} is {evse.Shown.Status}, so this is not a no-show";
+            return false;
+        }
+
+        (Trip trip, Leg leg) = (state.Trips[booking.Leg.Trip], state.FindLeg(booking.Leg)!);
+        if (leg.GivenUpAt is null && findArrival(booking.Leg) is { } arrival
+            && DelayPolicy.FreeFrom(trip, leg, arrival) is var from && now < from)
+        {
+            why = $"evse: the driver has reported a delay, and is expected at {arrival}; "
+                + $"{evse.Evse} stays reserved until {new[] { from, booking.Window.Until }.Min()}";
             return false;
         }
 

@@ -6,7 +6,6 @@ using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
 using Tomada.Node.Devices;
-using Tomada.Node.Devices.Rows;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Ocpi;
@@ -133,7 +132,7 @@ internal sealed class BusinessServices : IAsyncDisposable
         SitesModule sites = new(
             context, evses => Devices?.Statuses.Backends = evses is null ? null : evses.Describe);
         ChargingModule charging = new(context, sites.Evses, Cpo, Cards, isConnected);
-        return (sites, charging, new ReservationsModule(context, sites.Evses, charging));
+        return (sites, charging, new(context, sites.Evses, charging, Cpo.Reservations));
     }
 
     /// <summary>Creates the OCPI module that connects an eMSP's backend or a hub.</summary>
@@ -235,7 +234,6 @@ internal sealed class BusinessServices : IAsyncDisposable
                 ? session => Emsp.Outside.MayBeInvoiced(session, gap.UntilMs)
                 : null,
             FindBalance = leg => Credits.FindBalance(ReadHistory(), leg),
-            FindWatch = fee => Store.Read(db => WatchRows.Find(db, fee)),
             FindOwed = session => OwnPayers.FindOwed(Emsp, session),
             Unlock = new GatewayUnlock(Store.DataDirectory).UnlockAsync,
         };

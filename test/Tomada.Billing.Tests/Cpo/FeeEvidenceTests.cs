@@ -1,5 +1,8 @@
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Reservations;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
@@ -99,19 +102,29 @@ public class FeeEvidenceTests
         }
     }
 
-    [Fact]
-    public async Task A_loss_of_the_OCPI_database_costs_only_the_fees_that_have_no_row()
+    [Theory]
+    [InlineData(30, null, null, null)]
+    [InlineData(0, null, null, CreditReason.Outage)]
+    [InlineData(30, BreakReason.Faulted, null, CreditReason.Unusable)]
+    [InlineData(30, null, 100, CreditReason.Came)]
+    public async Task A_watch_from_the_OCPI_database_of_1_4_decides_its_fee_after_the_upgrade(
+        int seenMinutes, BreakReason? denied, int? excuse, CreditReason? reason)
     {
         await using CpoWorld world = new();
-        (LegId stored, _) = Reserve(world, seenMinutes: null, isAtBackend: true);
-        world.Cpo.Fees.FindBackendWatch = _ => new(world.Ledger.Now(), null);
-        await LapseAsync(world);
-        await world.SettleAsync();
-        (LegId lost, _) = Reserve(world, seenMinutes: null, isAtBackend: true);
+        (LegId leg, Timestamp from) = Reserve(world, seenMinutes: null, isAtBackend: true);
+        using Database ocpi = OcpiDatabase.Open(world.Database.DataDirectory, KeptLegRows.Tables);
+        ocpi.Write(db => db.Execute(
+            "INSERT INTO leg_watches VALUES (?1, ?2, ?3, ?4)",
+            $"{leg}", from.Plus(TimeSpan.FromMinutes(seenMinutes)).UnixMs,
+            CardTables.OrNull((int?)denied), CardTables.OrNull(excuse)));
 
+        KeptLegRows.MoveWatches(ocpi, world.Cpo.Reservations.Watches);
         await world.MissAsync(() => LapseAsync(world));
+        await world.SettleAsync();
 
-        Assert.Equal((300, 0), (OwedOf(world, stored), OwedOf(world, lost)));
+        Assert.Equal(reason, ReasonOf(world, leg));
+        Assert.Equal(reason is null ? 300 : 0, OwedOf(world, leg));
+        Assert.Equal(0, ocpi.Read(db => db.Number("SELECT count(*) FROM leg_watches")));
     }
 
     [Fact]
@@ -242,7 +255,11 @@ public class FeeEvidenceTests
     {
         await using CpoWorld world = new();
         (LegId leg, _) = Reserve(world, seenMinutes: null);
-        await PassAsync(world, TimeSpan.FromHours(3));
+        await world.MissAsync(() =>
+        {
+            Run(world, "DELETE FROM station_watches");
+            return PassAsync(world, TimeSpan.FromHours(3));
+        });
 
         Watch(world, leg, new(world.Ledger.Now(), null));
         await LapseAsync(world);

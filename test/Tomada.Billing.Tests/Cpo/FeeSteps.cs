@@ -1,7 +1,6 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Devices.Rows;
 using Tomada.Primitives;
 
 namespace Tomada.Billing.Tests.Cpo;
@@ -11,7 +10,7 @@ internal static class FeeSteps
 {
     private static readonly EvseId s_reserved = EvseId.Parse("br-aaa/dc-2");
 
-    private static readonly OcpiTariff s_withFee = new(
+    public static OcpiTariff Tariff { get; } = new(
         Currency.Brl,
         TaxIncluded.NotApplicable,
         [
@@ -32,7 +31,7 @@ internal static class FeeSteps
     {
         PublicKey? key = isAtBackend ? null : new(Digest.Of([8]));
         world.Ledger.Offer(s_reserved, key, world.Ledger.Now().Plus(TimeSpan.FromDays(5)));
-        world.Ledger.Submit(new PutOcpiTariff(new(CpoWorld.Owner, "day"), s_withFee));
+        world.Ledger.Submit(new PutOcpiTariff(new(CpoWorld.Owner, "day"), Tariff));
         (LegId leg, Timestamp from) =
             world.Ledger.Reserve(CpoWorld.Home, s_reserved, new byte[32], cap: 2_000);
         if (seenMinutes is { } minutes)
@@ -43,13 +42,9 @@ internal static class FeeSteps
         return (leg, from);
     }
 
-    /// <summary>Stores a watch as the device handlers do. Null deletes it.</summary>
+    /// <summary>Stores a watch as the keeper does. Null deletes it.</summary>
     public static void Watch(CpoWorld world, LegId leg, LegWatch? watch) =>
-        world.Database.Write(db =>
-        {
-            WatchRows.Begin(db, world.Ledger.Now());
-            return WatchRows.Save(db, leg, watch);
-        });
+        StoredWatches.Put(world.Database, leg, watch);
 
     /// <summary>Lets time pass, and makes a block that runs the deadlines.</summary>
     public static Task PassAsync(CpoWorld world, TimeSpan time)

@@ -1,9 +1,9 @@
 using Tomada.Api.Control;
+using Tomada.Billing.Tests.Cpo;
 using Tomada.Billing.Tests.World;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Devices.Rows;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
@@ -96,11 +96,7 @@ internal sealed class JournalWorld : IAsyncDisposable
         (LegId leg, Timestamp from) = Network.Ledger.Reserve(EmspId, Evse, secret, cap: 2_000);
 
         // The device handlers store that the EVSE worked, without which the fee is credited.
-        Network.CpoNode.Store.Write(db =>
-        {
-            WatchRows.Begin(db, Now);
-            return WatchRows.Save(db, leg, new(from.Plus(TimeSpan.FromHours(2)), null));
-        });
+        StoredWatches.Put(Network.CpoNode.Store, leg, new(from.Plus(TimeSpan.FromHours(2)), null));
         Network.Legs[leg] = new("ana", secret, false)
         {
             Plan = Network.EmspNode.Emsp.Plans.Of("ana")!

@@ -18,6 +18,9 @@ internal enum TripFault
 
     /// <summary>The driver had to wait at a charger that nobody else held.</summary>
     Waited,
+
+    /// <summary>Staff freed the EVSE of a driver who had reported every delay.</summary>
+    Freed,
     UnfairFee,
     WorseForReporting,
     TooSlow,
@@ -167,6 +170,20 @@ internal sealed class TripDriver(
         if (reports && Next is { } next && (hasNews || Math.Abs(NextKm - _km) == NoticesDelayKm))
         {
             ReportDelay(next);
+        }
+
+        LetStaffFreeEvses();
+    }
+
+    /// <summary>A silent driver can rightly lose a stop, so staff try only the other one's.
+    /// </summary>
+    private void LetStaffFreeEvses()
+    {
+        // A driver cannot report a delay that she has not noticed yet.
+        bool hasNoticed = Math.Abs(NextKm - _km) <= NoticesDelayKm && !IsViaNext;
+        if (reports && hasNoticed && Next?.Leg is { } id && network.TryFree(id))
+        {
+            Note(TripFault.Freed, $"{Next.Evse} {WindowOf(id)}");
         }
     }
 

@@ -5,6 +5,8 @@ using Tomada.DeviceApi;
 using Tomada.Import;
 using Tomada.Import.Osm;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Control;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;
@@ -26,6 +28,7 @@ internal sealed record TripNetwork
     private readonly RoutePlanning _planning;
     private ImmutableDictionary<CompanyId, long> _numbers = [];
     private ImmutableList<CpoSession> _adHoc = [];
+    private ImmutableDictionary<LegId, Timestamp> _arrivals = [];
 
     public TripNetwork(LongTrip trip)
     {
@@ -66,9 +69,38 @@ internal sealed record TripNetwork
 
     public Reply Plan(PlanRequest request) => _planning.Plan(default, request, World);
 
-    public Reply Check(CheckRequest request) => _planning.Check(default, request, World);
+    public Reply Check(CheckRequest request)
+    {
+        Reply reply = _planning.Check(default, request, World);
+        Expect(ReportedDelay.ListArrivals(request, reply));
+        return reply;
+    }
 
-    public Reply ReportDelay(LateRequest request) => ReportedDelay.Answer(default, request, World);
+    public Reply ReportDelay(LateRequest request)
+    {
+        Dictionary<LegId, Timestamp> arrivals = [];
+        Reply reply = ReportedDelay.Answer(default, request, World, arrivals);
+        Expect(arrivals.Select(each => (each.Key, each.Value)));
+        return reply;
+    }
+
+    /// <summary>Staff try to free a leg's EVSE. Returns whether they have succeeded.</summary>
+    public bool TryFree(LegId id)
+    {
+        if (State.FindLeg(id) is not { State: LegState.Confirmed, GivenUpAt: null } leg
+            || !leg.Request.Window.Contains(Now)
+            || Now < NoShowRules.FreeFrom(State.Trips[id.Trip], leg))
+        {
+            return false;
+        }
+
+        EvseShown shown = new(EvseStatus.Reserved, null, default, default, StatusSource.Station);
+        StationShown station = new("one", true, [new(leg.Request.Evse, shown, [])]);
+        bool mayFree = NoShowEndpoint.TryMake(
+            State, Now, $"{leg.Request.Evse}", [station],
+            each => _arrivals.TryGetValue(each, out Timestamp at) ? at : null, out var free, out _);
+        return mayFree && Append(leg.Owner, [free!])[0].Outcome == Outcome.Applied;
+    }
 
     /// <summary>Returns the confirmed trip, or null if the ledger rejects it.</summary>
     public TripId? Reserve(
@@ -173,6 +205,13 @@ internal sealed record TripNetwork
         using MemoryStream file = new(road.ToOsm());
         return OsmImport.Read("map.osm", file, isBrazil: false, new ImportReport("ways"));
     }
+
+    private void Expect(IEnumerable<(LegId Leg, Timestamp Arrival)> arrivals) =>
+        _arrivals = _arrivals.SetItems(
+            from each in arrivals
+            where DelayPolicy.IsDelay(State, each.Leg, each.Arrival, Now)
+            where each.Arrival > _arrivals.GetValueOrDefault(each.Leg)
+            select KeyValuePair.Create(each.Leg, each.Arrival));
 
     private CpoSession[] SessionsAt(Leg leg) =>
         [.. _adHoc.Where(each => LocationOf(each.Report.Evse) == LocationOf(leg.Request.Evse))];

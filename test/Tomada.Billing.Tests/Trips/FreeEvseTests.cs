@@ -35,8 +35,8 @@ public class FreeEvseTests
         TripWorld world, string name, StationShown station)
     {
         NoShowEndpoint.TryMake(
-            world.Ledger.State, world.Ledger.Now(), name, [station], out BreakLeg? free,
-            out string? why);
+            world.Ledger.State, world.Ledger.Now(), name, [station], _ => null,
+            out BreakLeg? free, out string? why);
         return (free, why);
     }
 

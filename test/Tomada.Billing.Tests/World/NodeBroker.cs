@@ -17,6 +17,9 @@ internal sealed class NodeBroker(DeviceLog log, Func<NodeBody> describe, TimePro
 
     public override bool KeepsOrder => true;
 
+    /// <summary>The messages for cars that were not connected.</summary>
+    public List<Outgoing> Offline { get; } = [];
+
     public void Subscribe(DeviceAddress station, MemoryBroker client)
     {
         _clients[station] = client;
@@ -60,6 +63,7 @@ internal sealed class NodeBroker(DeviceLog log, Func<NodeBody> describe, TimePro
     {
         if (_clients.GetValueOrDefault(to) is not { IsConnected: true } client)
         {
+            Offline.AddRange(to.Kind == DeviceKind.Car ? [message] : []);
             return false;
         }
 

@@ -16,10 +16,11 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
 {
     public SimulatedNetwork(
         VirtualTime time, IEnumerable<int> drivers, bool hasDeviceHandlers = false,
-        bool hasOutsidePayers = false, Rules? rules = null, SessionsConfig? sessions = null)
+        bool hasOutsidePayers = false, Rules? rules = null, SessionsConfig? sessions = null,
+        bool hasCars = false)
     {
         (HasDeviceHandlers, HasOutsidePayers) = (hasDeviceHandlers, hasOutsidePayers);
-        (Time, Sessions) = (time, sessions ?? new());
+        (Time, Sessions, HasCars) = (time, sessions ?? new(), hasCars);
         Ledger = new LocalLedger(EmspId, rules ?? Rules.Default, Time.Clock, CpoId);
         Calls = new MemoryCalls(Time.Clock, Time.Traffic);
         (CpoNode, EmspNode) = (new(this, CpoId), new(this, EmspId));
@@ -54,6 +55,9 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
 
     /// <summary>Whether stations reach the CPO's real handlers, which know reservations.</summary>
     public bool HasDeviceHandlers { get; }
+
+    /// <summary>Whether the eMSP's node serves the requests of cars.</summary>
+    public bool HasCars { get; }
 
     /// <inheritdoc cref="Story.HasOutsidePayers"/>
     public bool HasOutsidePayers { get; }

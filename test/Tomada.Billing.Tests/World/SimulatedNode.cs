@@ -35,7 +35,7 @@ internal sealed class SimulatedNode : IAsyncDisposable
             Calls = network.Calls.Join(self),
             Log = network.Log,
             Adjust = wired => wired with { Sessions = network.Sessions },
-            Devices = isCpo && network.HasDeviceHandlers ? UseMemory : null,
+            Devices = (isCpo ? network.HasDeviceHandlers : network.HasCars) ? UseMemory : null,
         };
         Started = StartAsync(isCpo && network.HasOutsidePayers);
     }

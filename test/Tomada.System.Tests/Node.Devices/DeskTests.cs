@@ -8,6 +8,7 @@ using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Keys;
+using Tomada.Node.Roaming.Cpo.Reservations;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Tests;
@@ -163,7 +164,7 @@ public sealed class DeskTests : IDisposable
     public async Task A_car_that_claims_an_evse_is_no_station()
     {
         await using BrokerWorld world = await BrokerWorld.StartAsync();
-        StationHandler desk = new(_ledger.Desk, world.Broker, Submitter(), TimeProvider.System);
+        StationHandler desk = new(_ledger.Desk, world.Broker, Answers(), TimeProvider.System);
         Boot(desk, BrokerWorld.Car, s_evse);
         Assert.Empty(desk.Describe());
     }
@@ -172,7 +173,7 @@ public sealed class DeskTests : IDisposable
     public async Task A_station_takes_no_evse_from_one_that_lives()
     {
         await using BrokerWorld world = await BrokerWorld.StartAsync();
-        StationHandler desk = new(_ledger.Desk, world.Broker, Submitter(), TimeProvider.System);
+        StationHandler desk = new(_ledger.Desk, world.Broker, Answers(), TimeProvider.System);
         DeviceAddress second = BrokerWorld.Station with { Id = "two" };
         EvseId foreign = EvseId.Parse("br-bbb/dc-1");
         Boot(desk, BrokerWorld.Station, s_evse);
@@ -196,7 +197,7 @@ public sealed class DeskTests : IDisposable
             _ledger.Submit(new AnswerLeg(leg, RefusalReason.Occupied)).Outcome);
         Assert.Equal(TripState.Refused, _ledger.State.Trips[leg.Trip].State);
 
-        StationHandler desk = new(_ledger.Desk, world.Broker, Submitter(), TimeProvider.System);
+        StationHandler desk = new(_ledger.Desk, world.Broker, Answers(), TimeProvider.System);
         desk.Start(_ledger.State);
         Boot(desk, BrokerWorld.Station, s_evse);
         desk.Work(TestContext.Current.CancellationToken);
@@ -227,7 +228,7 @@ public sealed class DeskTests : IDisposable
         // The previous process sent this reservation to the station.
         LegId leg = Propose(1);
         Assert.Equal(Outcome.Applied, _ledger.Submit(new AnswerLeg(leg, null)).Outcome);
-        StationHandler desk = new(_ledger.Desk, world.Broker, Submitter(), TimeProvider.System);
+        StationHandler desk = new(_ledger.Desk, world.Broker, Answers(), TimeProvider.System);
         desk.Start(_ledger.State);
         desk.Work(stop);
         Assert.Equal(Outcome.Applied, _ledger.Submit(new CancelTrip(leg.Trip)).Outcome);
@@ -264,17 +265,19 @@ public sealed class DeskTests : IDisposable
         Envelope.Encode(
             new MessageId(Guid.CreateVersion7()), body.At, 1, 1, body));
 
+    private LegAnswers Answers() => new(Undecided());
+
+    private Submitter Submitter() => new(Undecided(), (_, _) => ValueTask.CompletedTask);
+
     /// <summary>Remembers what is submitted; nothing of it ends.</summary>
-    private Submitter Submitter() => new(
-        _ledger.Desk with
+    private HandlerLedger Undecided() => _ledger.Desk with
+    {
+        Submit = (body, ct) =>
         {
-            Submit = (body, ct) =>
-            {
-                _submitted.Add(body);
-                return new TaskCompletionSource<Submission>().Task.WaitAsync(ct);
-            },
+            _submitted.Add(body);
+            return new TaskCompletionSource<Submission>().Task.WaitAsync(ct);
         },
-        (_, _) => ValueTask.CompletedTask);
+    };
 
     /// <summary>Points of the grid from the next one on; the first is number 1.</summary>
     private Timestamp Grid(int number)

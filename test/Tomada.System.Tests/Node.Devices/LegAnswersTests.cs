@@ -1,9 +1,7 @@
-using System.Threading.Channels;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Handlers;
-using Tomada.Node.Handlers.Stations;
+using Tomada.Node.Roaming.Cpo.Reservations;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Tests;
@@ -16,18 +14,12 @@ public sealed class LegAnswersTests : IDisposable
     private static readonly EvseId s_evse = EvseId.Parse("br-aaa/dc-1");
 
     private readonly Queue<(Body Body, TaskCompletionSource<Submission> End)> _onTheirWay = [];
-    private readonly Channel<HandlerInput> _told = Channel.CreateUnbounded<HandlerInput>();
-    private readonly Submitter _submitter;
     private readonly LegAnswers _answers;
-    private LocalLedger _ledger = Found(Rules.Default);
+    private readonly LocalLedger _ledger = Found(Rules.Default);
     private int _trips;
 
-    public LegAnswersTests()
-    {
-        _submitter = new(
-            _ledger.Desk with { Submit = (body, _) => Wait(body) }, _told.Writer.WriteAsync);
-        _answers = new(_submitter);
-    }
+    public LegAnswersTests() =>
+        _answers = new(_ledger.Desk with { Submit = (body, _) => Wait(body) });
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -93,12 +85,12 @@ public sealed class LegAnswersTests : IDisposable
     {
         LegId[] busy = Hold(Alone + 1);
         Accept(busy);
-        _answers.Add(_ledger.State, busy[1], RefusalReason.StationUnreachable, Stop);
+        _answers.Add(busy[1], RefusalReason.StationUnreachable, Stop);
         Assert.Equal([busy.Length], Sizes);
         await EndAllAsync();
 
         LegId[] instead = [.. busy.Select(old => Hold(replaces: old.Trip))];
-        _answers.Add(_ledger.State, instead[0], RefusalReason.Occupied, Stop);
+        _answers.Add(instead[0], RefusalReason.Occupied, Stop);
         Accept(instead);
         Assert.Equal(
             instead.Select((leg, i) => new AnswerLeg(leg, i == 0 ? RefusalReason.Occupied : null)),
@@ -127,19 +119,17 @@ public sealed class LegAnswersTests : IDisposable
 
     private void Accept(params LegId[] legs)
     {
-        Array.ForEach(legs, leg => _answers.Add(_ledger.State, leg, null, Stop));
-        _answers.Send(_ledger.State, Stop);
+        Array.ForEach(legs, leg => _answers.Add(leg, null, Stop));
+        _answers.Send(Stop);
     }
 
     private async Task EndFirstAsync(bool isLost = false)
     {
         (Body body, TaskCompletionSource<Submission> end) = _onTheirWay.Dequeue();
-        end.SetResult(isLost ? new Submission(default, null, "expired") : _ledger.Submit(body));
-        HandlerInput.Submitted ended =
-            Assert.IsType<HandlerInput.Submitted>(await _told.Reader.ReadAsync(Stop));
-        _submitter.Ended(ended);
-        _answers.On(ended);
-        _answers.Send(_ledger.State, Stop);
+        Submission result = isLost ? new(default, null, "expired") : _ledger.Submit(body);
+
+        // Without the test's synchronization context, the continuations run before this returns.
+        await Task.Run(() => end.SetResult(result), Stop);
     }
 
     private async Task EndAllAsync()

@@ -120,7 +120,8 @@ public sealed class OwnTripsTests : IAsyncLifetime
     [Fact]
     public void Desks_look_at_a_trip_when_something_happened_to_it()
     {
-        StationHandler desk = new(_ledger.Desk, _world.Broker, Submitter([]), TimeProvider.System);
+        StationHandler desk =
+            new(_ledger.Desk, _world.Broker, new(_ledger.Desk), TimeProvider.System);
         for (int i = 1; i <= 50; i++)
         {
             Confirm(i);

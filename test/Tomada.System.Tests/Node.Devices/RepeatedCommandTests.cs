@@ -32,8 +32,7 @@ public sealed class RepeatedCommandTests : IAsyncDisposable
         _ledger = new LocalLedger(BrokerWorld.Company, Rules.Default, _wall);
         _ledger.Offer(s_evse, new(Digest.Of([9])), _ledger.Now().Plus(TimeSpan.FromDays(10)));
         _broker = new QueueBroker(_wall);
-        Submitter submitter = new(_ledger.Desk, (_, _) => ValueTask.CompletedTask);
-        _handler = new StationHandler(_ledger.Desk, _broker, submitter, _wall);
+        _handler = new StationHandler(_ledger.Desk, _broker, new(_ledger.Desk), _wall);
     }
 
     public ValueTask DisposeAsync()

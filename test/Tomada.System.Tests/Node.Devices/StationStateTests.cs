@@ -24,9 +24,8 @@ public sealed class StationStateTests : IAsyncDisposable
     public StationStateTests()
     {
         _ledger = new LocalLedger(BrokerWorld.Company, Rules.Default, _wall);
-        Submitter submitter = new(_ledger.Desk, (_, _) => ValueTask.CompletedTask);
         _broker = new PresenceBroker(_wall);
-        _desk = new StationHandler(_ledger.Desk, _broker, submitter, _wall);
+        _desk = new StationHandler(_ledger.Desk, _broker, new(_ledger.Desk), _wall);
         _desk.OnBoot(BrokerWorld.Station, new BootRequest("model", "1.0", [s_evse]));
     }
 

@@ -9442,7 +9442,7 @@ export interface components {
             price: null | components["schemas"]["LedgerCdrPrice"];
             /** @description The record of a penalty or a no-show fee. */
             fee: null | components["schemas"]["LedgerBrokenLeg"];
-            /** @description Why this company's node found that its no-show fee is not due: NO_EVIDENCE, OUTAGE, UNUSABLE, MOVED, CAME or REPLACED. Null otherwise, and at the eMSP. */
+            /** @description Why this company's node found that its no-show fee is not due: NO_EVIDENCE, OUTAGE, UNUSABLE, MOVED, CAME, REPLACED or DELAYED. Null otherwise, and at the eMSP. */
             creditReason: null | string;
             /** @description The dispute, open or ended. */
             dispute: null | components["schemas"]["LedgerDispute"];

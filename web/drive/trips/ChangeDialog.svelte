@@ -29,8 +29,8 @@
   }
   const { journey, title, confirm, wish, close, children }: Props = $props();
 
-  async function ask(asked: Wish) {
-    const checked = await check(journey, asked);
+  async function ask(asked: Wish, isPreview = true) {
+    const checked = await check(journey, asked, isPreview);
     return { checked, changes: changesOf(journey, checked, driver.now(Date.now()), asked.swap) };
   }
 
@@ -51,6 +51,8 @@
   const fees = $derived(possible.map(({ change }) => change.fee).filter(({ amount }) => amount > 0)
     .map((fee) => money(fee, $language)).join(' + '));
   const isFine = $derived(offer?.checked && !offer.checked.problem && offer.items.length === 0);
+  // The operator holds the stop only if it learns of the delay, even if no reservation changes.
+  const onlyReports = $derived(Boolean(wish?.delay && offer?.checked) && possible.length === 0);
 
   function send({ change, terms }: { change: Change; terms: Terms | undefined }) {
     const { action, leg, to, stop } = change;
@@ -66,7 +68,10 @@
   async function act() {
     // A fee may have begun while the dialog was open.
     const [asked = {}, shown] = [wish, possible];
-    const fresh = await ask(asked);
+    const fresh = await ask(asked, false);
+    if (asked.delay && !fresh.checked) {
+      throw new Error($t('change.failed'));
+    }
     if (asked !== wish || !stillHolds(shown.map((each) => each.change), fresh.changes)) {
       loaded.refresh();
       throw new Error($t('change.outdated'));
@@ -82,13 +87,13 @@
 
 <Dialog
   {title}
-  confirm={isFine ? undefined : confirm ?? $t('extend.confirm')}
-  ready={possible.length > 0}
+  confirm={onlyReports ? $t('late.confirm') : isFine ? undefined : confirm ?? $t('extend.confirm')}
+  ready={possible.length > 0 || onlyReports}
   {act}
   {close}
 >
   {@render children?.()}
-  {#if isFine}<p class="note good" role="status">{$t('change.none')}</p>{/if}
+  {#if isFine}<p class="note good" role="status">{$t(onlyReports ? 'late.fits' : 'change.none')}</p>{/if}
   {#if offer?.checked === null && wish?.delay}
     <p class="note bad" role="alert">{$t('change.failed')}</p>
   {:else if offer}

@@ -20,7 +20,7 @@
     const asked = journey;
     const found = [];
     for (const swap of swaps) {
-      const checked = await check(asked, { swap });
+      const checked = await check(asked, { swap }, true);
       const n = checked?.changes?.filter(({ leg }) => leg !== swap.stop.leg).length ?? 0;
       found.push({ swap, checked, n });
     }

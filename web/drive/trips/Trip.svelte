@@ -71,7 +71,7 @@
     && (isActive(status) || isOnLastDrive));
   const needsCheck = $derived(
     route !== undefined && wasChanged && isAhead && problems.length === 0 && !isBusy);
-  const checked = watchCheck(() => (needsCheck ? journey : undefined));
+  const checked = watchCheck(() => (needsCheck ? journey : undefined), { preview: false });
   const changes = $derived(checked()?.changes?.length ?? 0);
   // The checked arrival counts on the changes, so it is not true until they are made.
   const end = $derived(wasChanged ? (changes > 0 ? undefined : checked()) : route);
@@ -169,7 +169,7 @@
     {#each problems as stop (stop.leg)}
       <div class="note bad stack" role="alert">
         <strong>
-          {$t(stop.state === 'BROKEN' ? 'problem.failed' : 'problem.down', {
+          {$t(stop.state === 'CONFIRMED' ? 'problem.down' : 'problem.failed', {
             place: spotOf(stop).name,
           })}
         </strong>

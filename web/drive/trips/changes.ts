@@ -209,7 +209,7 @@ export const rankOf = (checked: Checked | null) =>
  * replaces one leg or a whole trip, but the old stops can be any part of several trips.
  */
 export function replacing(old: readonly ShownStop[], open: readonly ShownStop[]) {
-  const first = old.find((each) => each.state === 'BROKEN') ?? old[0] ?? { leg: '' };
+  const first = old.find((each) => each.state === 'BROKEN' || each.state === 'UNUSED') ?? old[0] ?? { leg: '' };
   const trip = tripOf(first);
   const held = open.filter((each) => tripOf(each) === trip);
   const isWhole = held.length > 1 && held.every(({ leg }) => old.some((each) => each.leg === leg));

@@ -179,6 +179,11 @@ export const t = texts({
     'Seu carregador em {place} está reservado para {time}. Se não der tempo, escolha outro horário.',
   ],
   'late.arrival': ['When will you arrive at {place}?', 'A que horas você chega a {place}?'],
+  'late.fits': [
+    'Your reservations still fit. Report the delay, so that the operator keeps your charger.',
+    'Suas reservas continuam servindo. Avise do atraso para que a operadora guarde seu carregador.',
+  ],
+  'late.confirm': ['Report delay', 'Avisar do atraso'],
   'change.needed': [
     '{n|# reservation no longer fits|# reservations no longer fit} your trip.',
     '{n|# reserva precisa|# reservas precisam} de ajuste para acompanhar a sua viagem.',

@@ -97,9 +97,9 @@ public sealed record LegWatch(
 
     /// <summary>Returns whether the holder needs the leg no more, and the ledger lets it be freed.
     /// </summary>
-    public bool MayFree(Trip trip, Leg leg, Timestamp now) =>
+    public bool MayFree(Trip trip, Leg leg, Timestamp now, Timestamp? arrival = null) =>
         leg.GivenUpAt is not null
-        || (Excuse == LegExcuse.Used && now >= NoShowRules.FreeFrom(trip, leg));
+        || (Excuse == LegExcuse.Used && now >= DelayPolicy.FreeFrom(trip, leg, arrival));
 
     /// <summary>Decides who pays for a leg that no session has used.</summary>
     /// <remarks>A node that started at <paramref name="startedAt"/> gives stations time to

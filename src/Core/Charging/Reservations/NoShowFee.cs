@@ -23,6 +23,9 @@ public enum CreditReason
 
     /// <summary>The driver came for a reservation that replaced the leg.</summary>
     Replaced = 6,
+
+    /// <summary>The CPO freed the EVSE although the driver had reported a delay.</summary>
+    Delayed = 7,
 }
 
 /// <summary>A no-show fee with the CPO's evidence for it.</summary>

@@ -7,7 +7,10 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.DeviceApi;
 
-/// <summary>Asks whether the car can drive the rest of a trip. It changes nothing.</summary>
+/// <summary>
+/// Asks whether the car can drive the rest of a trip. With an arrival or endedAt, it also reports
+/// when the car reaches each reserved stop. It changes no reservation.
+/// </summary>
 /// <param name="Plan">The request that the trip was planned with. Its departure can be in the past.
 /// </param>
 /// <param name="Stops">The remaining stops in driving order; 0 to 16.</param>
@@ -17,9 +20,11 @@ namespace Tomada.DeviceApi;
 /// too late.</param>
 /// <param name="EndedAt">With started: the time at which that session ended. The first stop's
 /// departureSocPermille is then the charge that the car left with.</param>
+/// <param name="Preview">True if the driver is only trying out a change, so nothing is reported.
+/// </param>
 public sealed record CheckRequest(
     PlanRequest Plan, ImmutableArray<CheckStopBody> Stops, bool? Started = null, bool? Move = null,
-    Timestamp? EndedAt = null) : IDeviceBody<CheckRequest>
+    Timestamp? EndedAt = null, bool? Preview = null) : IDeviceBody<CheckRequest>
 {
     public static JsonTypeInfo<CheckRequest> Json => DeviceJson.Default.CheckRequest;
 
@@ -100,6 +105,7 @@ public sealed record CheckReply(
 /// <param name="Price">The estimate for that energy. Present only if the stop is replaced or moved,
 /// and must be reserved anew.</param>
 /// <param name="Connector">The connector to reserve, if it has its own price.</param>
+/// <param name="Arrival">The time at which the car gets there.</param>
 public sealed record CheckedStopBody(
     EvseId Evse,
     TimeWindow Window,
@@ -108,7 +114,8 @@ public sealed record CheckedStopBody(
     int DepartureSocPermille,
     long EnergyWh,
     Money? Price = null,
-    int? Connector = null);
+    int? Connector = null,
+    Timestamp? Arrival = null);
 
 /// <summary>Why a trip cannot be driven as planned.</summary>
 [JsonConverter(typeof(OcpiEnumConverter<CheckProblem>))]

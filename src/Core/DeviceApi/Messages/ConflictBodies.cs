@@ -67,7 +67,8 @@ public sealed record AlternativeBody(
 /// <summary>An owner could not keep a leg; the trip's other legs stand.</summary>
 /// <param name="Leg">The leg that has ended.</param>
 /// <param name="Evse">Where it was.</param>
-/// <param name="Reason">From the ledger's closed list, as FAULTED.</param>
+/// <param name="Reason">From the ledger's closed list, such as FAULTED. NOT_USED means that the CPO
+/// freed the EVSE although the driver had reported a delay.</param>
 /// <param name="Penalty">What the owner owes the driver's company for it.</param>
 /// <param name="Alternatives">The soonest charged first; empty when nothing near is free. Nothing
 /// is held: who wants one asks to replace the leg by it.</param>

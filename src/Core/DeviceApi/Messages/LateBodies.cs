@@ -5,12 +5,15 @@ using Tomada.Primitives;
 
 namespace Tomada.DeviceApi;
 
-/// <summary>Asks for later times for a driver who is running late. It changes nothing.</summary>
+/// <summary>Reports a delay, and asks for later times. It changes no reservation.</summary>
 /// <param name="Legs">The car's remaining confirmed legs in driving order; 1 to 16.</param>
 /// <param name="Arrival">The ledger time at which the car will reach the first one.</param>
 /// <param name="StayMs">The time needed at the first one, if an earlier delay has extended it. The
 /// default and the maximum is the length of its window.</param>
-public sealed record LateRequest(ImmutableArray<LegId> Legs, Timestamp Arrival, long? StayMs = null)
+/// <param name="Preview">True if the driver is only trying out a time, so nothing is reported.
+/// </param>
+public sealed record LateRequest(
+    ImmutableArray<LegId> Legs, Timestamp Arrival, long? StayMs = null, bool? Preview = null)
     : IDeviceBody<LateRequest>
 {
     public static JsonTypeInfo<LateRequest> Json => DeviceJson.Default.LateRequest;

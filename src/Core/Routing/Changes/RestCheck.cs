@@ -438,6 +438,7 @@ internal sealed class RestCheck
             evse, option.Connector, window, _car.SocPermille(way.EnergyWh), leaves,
             _car.SocPermille(levelWh), energyWh, price)
         {
+            Arrival = way.At,
             Change = change,
             LimitWh = energyWh > stop.LimitWh
                 ? energyWh + _car.WhAt(RoutingLimits.LimitSparePermille)

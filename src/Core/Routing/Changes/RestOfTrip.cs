@@ -73,6 +73,9 @@ public sealed record RestStop(
     int EnergyWh,
     Money? Price)
 {
+    /// <summary>When the car gets there.</summary>
+    public Timestamp Arrival { get; init; }
+
     /// <summary>What happens to its reservation.</summary>
     public StopChange Change { get; init; }
 

@@ -128,7 +128,7 @@ public sealed record SessionDetailAnswer(SessionRowAnswer Session, ReadingAnswer
     public BrokenLeg? Fee { get; init; }
 
     /// <summary>Why this company's node found that its no-show fee is not due: NO_EVIDENCE, OUTAGE,
-    /// UNUSABLE, MOVED, CAME or REPLACED. Null otherwise, and at the eMSP.</summary>
+    /// UNUSABLE, MOVED, CAME, REPLACED or DELAYED. Null otherwise, and at the eMSP.</summary>
     public string? CreditReason { get; init; }
 
     /// <summary>The dispute, open or ended.</summary>

@@ -161,4 +161,10 @@ internal static class CpoLimits
 
     /// <summary>How often the causes and deadlines of held sessions are checked.</summary>
     public static TimeSpan HoldCheckInterval { get; } = TimeSpan.FromMinutes(15);
+
+    /// <summary>How often the watches of ended reservations are deleted.</summary>
+    public static TimeSpan WatchesPrunedEvery { get; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long a reported arrival is kept after its time.</summary>
+    public static TimeSpan DelayKept { get; } = TimeSpan.FromDays(7);
 }

@@ -30,9 +30,6 @@ internal sealed record CpoOptions
     /// outside the ledger. It returns null if the history lacks the fee.</summary>
     public required Func<LegId, Money?> FindBalance { get; init; }
 
-    /// <summary>Returns the stored watch of a leg at a station, or null.</summary>
-    public required Func<NoShowFee, LegWatch?> FindWatch { get; init; }
-
     /// <summary>Returns what the payer of a session off the ledger owes, or null.</summary>
     public required Func<CpoSession, OwedAnswer?> FindOwed { get; init; }
 

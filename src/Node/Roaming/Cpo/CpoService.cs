@@ -5,6 +5,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo.Reservations;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
@@ -54,7 +55,10 @@ internal sealed class CpoService
             ledger, wall, Store, _book, pricing, database.Gaps.All.Max(x => (long?)x.UntilMs));
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs, _billing);
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
-        Fees = new FeeJudge(database, ledger, wall, options);
+        LegWatches watches = new(database.Database, ledger);
+        Fees = new FeeJudge(database, ledger, wall, options, watches.Find);
+        Delays = new LegDelays(database.Database, ledger, calls, Fees.TryCreditDelayAsync);
+        Reservations = new ReservationKeeper(ledger, watches, _book.Holders, Delays.Find);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers,
             Fees);
@@ -92,9 +96,11 @@ internal sealed class CpoService
 
     public ReviewIndex InReview => _book.Reviews;
 
-    public HolderIndex Holders => _book.Holders;
-
     public FeeJudge Fees { get; }
+
+    public LegDelays Delays { get; }
+
+    public ReservationKeeper Reservations { get; }
 
     /// <summary>Sends the commands for all other EVSEs to the company's stations.</summary>
     public void AttachStations(ICpoStations stations) => _stations.Stations = stations;
@@ -137,6 +143,8 @@ internal sealed class CpoService
 
         tasks.Add(Worker.Loop("CPO database", WriteAsync));
         Fees.AddWorkers(tasks);
+        Reservations.AddWorkers(tasks, Fees);
+        tasks.Add(Delays.CreateWorker());
         tasks.Add(new Worker("CPO pruning", async _ => Due.In(
             await Task.Run(
                 () => Store.Prune(_ledger.State().TimeLessOutages(_ledger.Now())),

@@ -139,6 +139,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         """,
         FeeRows.Migration,
         "DROP INDEX IF EXISTS cpo_sessions_recorded;",
+        LegDelays.Migration,
     ])
     {
         LargeTables = [Sessions],

@@ -19,22 +19,21 @@ internal sealed class FeeJudge
     private readonly NodeStore _database;
     private readonly HandlerLedger _ledger;
     private readonly CpoOptions _options;
+    private readonly Func<NoShowFee, LegWatch?> _findWatch;
     private readonly EarlierFees _earlier;
     private readonly FeeFollower _follower;
     private readonly FeeCredits _credits;
     private readonly Wakeup _wakeup = new();
 
-    public FeeJudge(NodeStore database, HandlerLedger ledger, TimeProvider wall, CpoOptions options)
+    public FeeJudge(
+        NodeStore database, HandlerLedger ledger, TimeProvider wall, CpoOptions options,
+        Func<NoShowFee, LegWatch?> findWatch)
     {
-        (_database, _ledger, _options) = (database, ledger, options);
+        (_database, _ledger, _options, _findWatch) = (database, ledger, options, findWatch);
         _earlier = new(database, ledger.Self);
         _follower = new(database, ledger, wall, options.Store, _earlier, _wakeup.Set);
         _credits = new(ledger, options.Store, wall, options.FindBalance);
     }
-
-    /// <summary>Returns the stored watch of a leg at a backend. The OCPI bridge sets it before the
-    /// workers start.</summary>
-    public Func<LegId, LegWatch?>? FindBackendWatch { get; set; }
 
     public void AddWorkers(Supervisor tasks)
     {
@@ -87,6 +86,19 @@ internal sealed class FeeJudge
         }
     }
 
+    /// <summary>Credits the fee of a leg that was freed while its driver was still expected.
+    /// Returns false while the fee has no row.</summary>
+    public async Task<bool> TryCreditDelayAsync(LedgerState state, LegId leg)
+    {
+        if (_database.Read(db => FeeRows.Find(db, leg)) is not { } fee)
+        {
+            return !_follower.IsOwnFee(state.Of(Tables.BrokenLegs).GetValueOrDefault(leg));
+        }
+
+        await (IsOwed(fee) ? SaveAsync(fee, false, CreditReason.Delayed) : Task.CompletedTask);
+        return true;
+    }
+
     private static List<(Trip Trip, Leg Leg)> ListLater(HistoryView history, NoShowFee fee) =>
         NoShowPolicy.ListLaterStops(history.State, fee, id => history.Trip(id)?.Trip);
 
@@ -119,11 +131,7 @@ internal sealed class FeeJudge
         ct.ThrowIfCancellationRequested();
         HistoryView history = new(_ledger.State(), _database.History);
         LedgerState state = history.State;
-        NoShowFee fee = stored with
-        {
-            Watch = stored.Watch ?? _options.FindWatch(stored)
-                ?? FindBackendWatch?.Invoke(stored.Booked.Leg),
-        };
+        NoShowFee fee = stored with { Watch = stored.Watch ?? _findWatch(stored) };
         bool? isChecked = fee.Watch is null ? _earlier.WasChecked(history, place, fee) : false;
         if (isChecked is null || state.Time < fee.Booked.At)
         {

@@ -60,6 +60,9 @@ internal static class FeeRows
             id, isOpen, CardTables.OrNull((int?)reason), bytes, RowHash.Of(Table, id, bytes));
     }
 
+    public static NoShowFee? Find(SqliteConnection db, LegId leg) =>
+        Read(db, "id = ?1", $"{leg}").FirstOrDefault();
+
     public static List<NoShowFee> ListOpen(SqliteConnection db) => Read(db, "is_open = 1");
 
     /// <summary>Lists the standing fees that a session may disprove.</summary>

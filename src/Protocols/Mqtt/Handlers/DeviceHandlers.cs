@@ -35,7 +35,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly Submitter _submitter;
     private readonly StationHandler _stations;
     private readonly AvailabilityHandler _availability;
-    private readonly ConflictHandler _conflicts;
+    private readonly StationReservations _reservations;
+    private readonly BrokenLegNotices _notices;
     private readonly ChargingHandler _charging;
     private readonly ClearingHandler _clearing;
     private readonly ReceiptHandler _receipts;
@@ -70,14 +71,13 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _loop = new HandlerLoop(_inputs.Writer);
         _missing = new MissingMessages(broker, _order);
         _submitter = new Submitter(_ledger, _inputs.Writer.WriteAsync);
-        _stations = new StationHandler(_ledger, broker, _submitter, options.Wall);
+        _stations = new(_ledger, broker, options.Cpo.Reservations.Answers, options.Wall);
         _availability = new AvailabilityHandler(
             _ledger, _submitter, _stations.Due, evse => _stations.Shown(evse).Status,
             options.Wall);
         _charging = new(_ledger, _submitter, _stations, options.Wall, options.SignedValues);
-        _conflicts = new ConflictHandler(
-            _ledger, broker, store, _submitter, _stations, _charging, options.Wall, PlanOf,
-            options.Cpo);
+        _reservations = new(_ledger, options.Cpo.Reservations, _stations, _charging, options.Wall);
+        _notices = new(_ledger, broker, store, options.Cpo.Delays, PlanOf);
         _clearing = new ClearingHandler(
             _ledger, _submitter, options.Logger, options.Emsp, options.SignedValues);
         _receipts = new ReceiptHandler(broker, store, options.Receipts);
@@ -94,16 +94,16 @@ public sealed class DeviceHandlers : IAsyncDisposable
             new ReplanHandler(Plans, _inputs.Writer.WriteAsync), _own,
             options.Owners?.Silent ?? (() => []), PlanOf);
         _changes = new ChangeHandler(_ledger, broker, store, _submitter, options.Wall, _own);
-        _orders = new StationOrders(_ledger, broker, _stations, _conflicts, options.Wall);
+        _orders = new StationOrders(_ledger, broker, _stations, options.Wall);
         _news = new CarNews(_ledger, broker, store, _trips, PlanOf);
         _drivers = new DriverHandler(
             _ledger, broker, store, _own, _loop, options.Wall, options.Emsp);
         _adHoc = new AdHocHandler(
-            _ledger, options.Cpo, broker, store, _stations, _conflicts, _charging, _loop);
+            _ledger, options.Cpo, broker, store, _stations, _orders, _charging, _loop);
         _requests = new RequestHandler(
             _ledger, broker, store, registry, _stations, _trips, Plans, options.Wall,
-            _receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers, _adHoc,
-            PlanOf);
+            _receipts, options.Cpo.Delays, _orders, _changes, _own, _order.BootOf, _drivers,
+            _adHoc, PlanOf);
     }
 
     /// <summary>Enrols and revokes devices.</summary>
@@ -287,7 +287,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
                 break;
             case HandlerInput.Submitted ended:
                 _submitter.Ended(ended);
-                _stations.On(ended);
                 _trips.On(ended);
                 _changes.On(ended);
                 break;
@@ -323,7 +322,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _stations.Tick();
         _own.Tick(ct);
         _availability.Work(ct);
-        _conflicts.Work(ct);
+        _reservations.Work(ct);
+        _notices.Work();
         _orders.Work();
         _charging.Tick();
         _news.Work();
@@ -345,7 +345,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
         if (message.From.Kind == DeviceKind.Station)
         {
             _stations.On(message);
-            _conflicts.On(message);
             _orders.On(message);
 
             // In this order, an end that is dropped as late is also listed for staff.
@@ -355,7 +354,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         else if (message.Topic is UpTopic.State && !Broker.KnowsWhoIsConnected
             && message.TryRead(out StateBody? state) && state.Online)
         {
-            _conflicts.TellAgain(message.From);
+            _notices.Repeat(message.From);
         }
 
         if (message.Topic is UpTopic.Request request)
@@ -373,7 +372,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _own.Start(state, ct);
         _stations.Start(state);
         _stations.Check(_stations.Evses);
-        _conflicts.Start(state);
+        _notices.Start(state);
         _news.Check(state.Calendar.Keys);
         _clearing.Start(state);
         _drivers.Start(state, ct);
@@ -390,7 +389,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         foreach (Effect effect in HandlerLedger.EffectsOf(block))
         {
             _stations.On(effect);
-            _conflicts.On(effect);
+            _notices.On(effect, block.After);
             _clearing.On(effect, block.After);
             _trips.On(effect);
             _news.On(effect, block.After);

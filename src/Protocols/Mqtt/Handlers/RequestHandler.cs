@@ -4,11 +4,11 @@ using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
-using Tomada.Node.Handlers.Conflicts;
 using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Roaming;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers;
@@ -20,12 +20,12 @@ namespace Tomada.Node.Handlers;
 internal sealed class RequestHandler(
     HandlerLedger ledger, DeviceBroker broker, DeviceStore store, DeviceRegistry registry,
     StationHandler stations, TripHandler trips, PlanHandler plans, TimeProvider wall,
-    ReceiptHandler receipts, ConflictHandler conflicts, StationOrders orders, ChangeHandler changes,
+    ReceiptHandler receipts, LegDelays delays, StationOrders orders, ChangeHandler changes,
     OwnTrips own,
     Func<DeviceAddress, long>? bootOf = null, DriverHandler? drivers = null,
     AdHocHandler? adHoc = null, Func<DeviceAddress, RetailPlan?>? planOf = null)
 {
-    private TripQueries Queries => new(ledger, store, own, planOf);
+    private TripQueries Queries => new(ledger, store, own, delays, planOf);
 
     public void On(Received message, UpTopic.Request request, CancellationToken ct)
     {
@@ -149,7 +149,13 @@ internal sealed class RequestHandler(
                 Plan(message, op, answer =>
                     Queries.FindOwn(envelope.Id, message.From, "stops", legs, out var held)
                     ?? plans.TryCheck(
-                        envelope.Id, check, held, planOf?.Invoke(message.From), answer, ct));
+                        envelope.Id, check, held, planOf?.Invoke(message.From),
+                        reply =>
+                        {
+                            delays.Report(ReportedDelay.ListArrivals(check, reply));
+                            return answer(reply);
+                        },
+                        ct));
                 break;
             case RequestOp.Late when message.TryRead(out LateRequest? late):
                 Send(message, op, Queries.Postpone(envelope.Id, message.From, late));
@@ -193,7 +199,7 @@ internal sealed class RequestHandler(
                 break;
             case RequestOp.Start when message.TryRead(out StartRequest? start):
                 Send(message, op, message.From.Kind == DeviceKind.Station
-                    ? conflicts.Answer(message.From, envelope.Id, start)
+                    ? orders.Answer(message.From, envelope.Id, start)
                     : orders.Start(envelope.Id, start));
                 break;
             default:

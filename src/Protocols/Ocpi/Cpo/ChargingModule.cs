@@ -51,10 +51,6 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
 
     public BackendCommands Commands { get; }
 
-    public HolderIndex Holders => _cpo.Holders;
-
-    public FeeJudge Fees => _cpo.Fees;
-
     public BackendStations Stations { get; }
 
     /// <summary>Returns whether records with card IDs remain, which a later round removes.

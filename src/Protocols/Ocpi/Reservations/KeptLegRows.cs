@@ -1,7 +1,6 @@
 using Microsoft.Data.Sqlite;
-using Tomada.Charging;
-using Tomada.Ledger;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo.Reservations;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
@@ -50,26 +49,21 @@ internal static class KeptLegRows
         "ALTER TABLE leg_watches ADD COLUMN moved_for INTEGER;",
     ]);
 
-    /// <summary>Lists the legs that have a watch or a lock that is not released.</summary>
+    /// <summary>Lists the legs that have a lock that is not released.</summary>
     public static List<LegId> ListLegs(SqliteConnection db) => db.Select(
-        "SELECT leg FROM leg_watches UNION SELECT leg FROM evse_locks WHERE is_released = 0",
+        "SELECT DISTINCT leg FROM evse_locks WHERE is_released = 0",
         row => LegId.Parse(row.GetString(0)));
 
-    public static LegWatch? FindWatch(SqliteConnection db, LegId leg) => db.Select(
-        "SELECT usable_at, denied, moved_for FROM leg_watches WHERE leg = ?1",
-        row => new LegWatch(
-            new Timestamp(row.GetInt64(0)), (BreakReason?)row.NumberOrNull(1),
-            LegWatch.ReadExcuse(row.NumberOrNull(2))),
-        leg.ToString()).FirstOrDefault();
-
-    public static void Save(SqliteConnection db, LegId leg, LegWatch watch) => db.Execute(
-        "INSERT INTO leg_watches VALUES (?1, ?2, ?3, ?4) "
-        + "ON CONFLICT DO UPDATE SET usable_at = ?2, denied = ?3, moved_for = ?4",
-        leg.ToString(), watch.UsableAt.UnixMs, CardTables.OrNull((int?)watch.Denied),
-        CardTables.OrNull(watch.Excuse == LegExcuse.None ? null : (int?)watch.Excuse));
-
-    public static void DeleteWatch(SqliteConnection db, LegId leg) =>
-        db.Execute("DELETE FROM leg_watches WHERE leg = ?1", leg.ToString());
+    /// <summary>Moves the watches that releases up to 1.4 stored here to the node's table. After
+    /// a crash in between, the copy is repeated.</summary>
+    public static void MoveWatches(Database database, LegWatches watches)
+    {
+        if (database.Read(db => LegWatches.Read(db, "leg_watches")) is { Count: > 0 } open)
+        {
+            watches.Import(open);
+            database.Write(db => db.Execute("DELETE FROM leg_watches"));
+        }
+    }
 
     /// <summary>Lists a leg's locks that are not released.</summary>
     public static List<EvseLock> ListLocks(SqliteConnection db, LegId leg) =>

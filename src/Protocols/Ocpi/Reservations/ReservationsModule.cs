@@ -5,30 +5,33 @@ using Tomada.Node.Chain;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming.Cpo.Reservations;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Reservations;
 
 /// <summary>
 /// Honors the network's reservations at the EVSEs of the company's CPO backends. It runs one
-/// <see cref="LegKeeper"/> for each open leg.
+/// <see cref="BackendLeg"/> for each open leg.
 /// </summary>
 internal sealed class ReservationsModule : OcpiModule
 {
-    private readonly ConcurrentDictionary<LegId, LegKeeper> _keepers = [];
+    private readonly ConcurrentDictionary<LegId, BackendLeg> _legs = [];
     private readonly ConcurrentDictionary<Task, bool> _running = [];
     private readonly OcpiContext _context;
     private readonly BackendEvses _evses;
     private readonly EvseLocks _locks;
-    private readonly Func<LegId, LegKeeper> _createKeeper;
+    private readonly ReservationKeeper _keeper;
+    private readonly Func<LegId, BackendLeg> _createLeg;
 
-    public ReservationsModule(OcpiContext context, BackendEvses evses, ChargingModule charging)
+    public ReservationsModule(
+        OcpiContext context, BackendEvses evses, ChargingModule charging, ReservationKeeper keeper)
     {
         (_context, _evses, _locks) = (context, evses, new EvseLocks(context, evses, charging));
         SessionPulls sessions = new(context);
-        _createKeeper = leg => new LegKeeper(context, evses, charging, _locks, sessions, leg);
-        charging.Fees.FindBackendWatch =
-            leg => context.Database.Read(db => KeptLegRows.FindWatch(db, leg));
+        _keeper = keeper;
+        _createLeg = leg => new(context, evses, charging, _locks, sessions, keeper, leg);
+        KeptLegRows.MoveWatches(context.Database, keeper.Watches);
         _locks.Bookings.Changed += Wake;
         evses.StatusChanged += evse => WakeAt(context.Ledger.State(), evse);
     }
@@ -52,18 +55,15 @@ internal sealed class ReservationsModule : OcpiModule
         _locks.Bookings.RunAsync(partner, ct);
 
     /// <summary>Checks a leg now instead of at its next regular time.</summary>
-    public void Wake(LegId leg) => _keepers.GetValueOrDefault(leg)?.Wake();
+    public void Wake(LegId leg) => _legs.GetValueOrDefault(leg)?.Wake();
 
     /// <summary>Breaks the backend's reservations, which would otherwise end as no-shows.</summary>
     public override async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)
     {
         while (ListAhead(partner) is { Count: > 0 } legs)
         {
-            LedgerState state = _context.Ledger.State();
-            SubmitResult[] results = await Task.WhenAll(
-                from leg in legs
-                let body = ReservationPolicy.Break(state, leg, BreakReason.Inoperative)
-                select _context.Submitter.SubmitAsync($"{body.Kind} {leg}", body, ct));
+            SubmitResult[] results =
+                await Task.WhenAll(legs.Select(x => _keeper.BreakAsync(x, ct)));
             await partner.PauseRemovalAsync(results.Min(each => each.RetryIn), ct);
         }
 
@@ -111,7 +111,7 @@ internal sealed class ReservationsModule : OcpiModule
         // The lead time or the clock may have changed.
         if (HandlerLedger.EffectsOf(block).Any(each => each is RulesChanged))
         {
-            _keepers.Keys.ToList().ForEach(Wake);
+            _legs.Keys.ToList().ForEach(Wake);
         }
 
         return Task.CompletedTask;
@@ -123,7 +123,7 @@ internal sealed class ReservationsModule : OcpiModule
         {
             LegId id = new(trip.Id, leg.Number);
             Wake(id);
-            if (LegKeeper.IsKept(state, leg))
+            if (BackendLeg.IsKept(state, leg))
             {
                 Start(id, ct);
             }
@@ -142,25 +142,25 @@ internal sealed class ReservationsModule : OcpiModule
 
     private void Start(LegId leg, CancellationToken ct)
     {
-        LegKeeper keeper = _createKeeper(leg);
-        if (_keepers.TryAdd(leg, keeper))
+        BackendLeg open = _createLeg(leg);
+        if (_legs.TryAdd(leg, open))
         {
-            Task running = KeepAsync(leg, keeper, ct);
+            Task running = KeepAsync(leg, open, ct);
             _running[running] = true;
             _ = running.ContinueWith(
                 done => _running.TryRemove(done, out _), TaskScheduler.Default);
         }
     }
 
-    private async Task KeepAsync(LegId leg, LegKeeper keeper, CancellationToken ct)
+    private async Task KeepAsync(LegId leg, BackendLeg open, CancellationToken ct)
     {
         try
         {
-            await keeper.RunAsync(ct);
+            await open.RunAsync(ct);
         }
         finally
         {
-            _keepers.TryRemove(leg, out _);
+            _legs.TryRemove(leg, out _);
         }
     }
 }

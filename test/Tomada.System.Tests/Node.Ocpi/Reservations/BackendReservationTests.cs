@@ -232,8 +232,8 @@ public class BackendReservationTests
         await world.SetStatusAsync("LOC3-2", "UNKNOWN");
         await world.SetStatusAsync("LOC3-1", "UNKNOWN");
         await world.World.B.SubmitAsync(new CancelTrip(leg.Trip));
-        await Eventually.UntilAsync(() => world.World.A.Context.Database
-            .Read(db => KeptLegRows.FindWatch(db, leg))?.Denied is not null);
+        await Eventually.UntilAsync(
+            () => world.World.A.Cpo.Reservations.Watches[leg].Denied is not null);
         Assert.Equal(LegState.Confirmed, world.LegOf(leg).State);
 
         await world.SetStatusAsync("LOC3-1", "AVAILABLE");

@@ -9,7 +9,6 @@ using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Reservations;
 using Tomada.Node.Roaming;
-using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 
@@ -175,9 +174,6 @@ internal sealed class BackendWorld : SceneWorld
         _backend.Cpo.SetStatusAsync("LOC1", "LOC1-1", status.ToString().ToUpperInvariant());
 
     protected override Task WaitForSecretAsync() => Task.CompletedTask;
-
-    protected override long CountWatches(string condition) => _bridge.Context.Database.Read(
-        db => db.Number($"SELECT count(*) FROM leg_watches WHERE {condition}"));
 
     protected override async ValueTask CloseAsync()
     {

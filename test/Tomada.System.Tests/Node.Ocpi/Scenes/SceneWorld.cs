@@ -264,7 +264,7 @@ internal abstract class SceneWorld : IAsyncDisposable
 
     protected abstract ValueTask CloseAsync();
 
-    protected virtual long CountWatches(string condition) => _store.Read(db => db.Number(
+    protected long CountWatches(string condition) => _store.Read(db => db.Number(
         $"SELECT count(*) FROM station_watches WHERE leg <> '' AND {condition}"));
 
     protected void Run(Func<CancellationToken, Task> work) => _running.Add(work(_stop.Token));

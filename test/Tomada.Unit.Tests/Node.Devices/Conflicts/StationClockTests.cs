@@ -1,4 +1,4 @@
-using Tomada.Node.Handlers.Conflicts;
+using Tomada.Node.Handlers.Stations;
 
 namespace Tomada.Node.Devices.Tests.Conflicts;
 
@@ -11,5 +11,5 @@ public class StationClockTests
     [InlineData(-1_000, false)]
     [InlineData(-1_001, true)]
     public void A_clock_is_wrong_if_it_is_more_than_a_second_off(int aheadMs, bool isWrong) =>
-        Assert.Equal(isWrong, ConflictHandler.IsWrong(TimeSpan.FromMilliseconds(aheadMs)));
+        Assert.Equal(isWrong, StationOrders.IsWrong(TimeSpan.FromMilliseconds(aheadMs)));
 }

@@ -133,6 +133,10 @@ export const t = texts({
     'Your node has no record that the charge point worked during the reservation',
     'Seu nó não tem registro de que o ponto de recarga funcionava durante a reserva',
   ],
+  'notDue.DELAYED': [
+    'The charge point was freed although the driver had reported a delay',
+    'O ponto de recarga foi liberado, embora o motorista tivesse avisado do atraso',
+  ],
   'notDue.OUTAGE': [
     'Your node or the charging station was offline during the reservation',
     'Seu nó ou a estação de recarga ficou offline durante a reserva',

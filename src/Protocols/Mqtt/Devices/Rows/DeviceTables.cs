@@ -49,7 +49,7 @@ internal static class DeviceTables
             WHERE trip IS NOT NULL AND end_bytes IS NULL;
         """,
 
-        // Times are ledger times, denied is a BreakReason, and moved_for is a LegExcuse.
+        // LegWatches uses it: ledger times, a BreakReason in denied, and a LegExcuse in moved_for.
         """
         CREATE TABLE station_watches (
             leg TEXT PRIMARY KEY, usable_at INTEGER NOT NULL, denied INTEGER,

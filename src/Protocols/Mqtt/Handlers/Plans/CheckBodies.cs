@@ -42,7 +42,7 @@ internal static class CheckBodies
         [.. rest.Stops.Select(stop => new CheckedStopBody(
             stop.Evse, stop.Window, stop.ArrivalSocPermille, stop.Departure,
             stop.DepartureSocPermille, stop.EnergyWh, stop.Price,
-            PlannedPlug.NumberOf(world.State, stop.Evse, stop.Connector)))],
+            PlannedPlug.NumberOf(world.State, stop.Evse, stop.Connector), stop.Arrival))],
         rest.Arrival,
         rest.ArrivalSocPermille,
         rest.Problem is { } problem

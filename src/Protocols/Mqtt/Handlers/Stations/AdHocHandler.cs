@@ -5,7 +5,6 @@ using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Charging;
-using Tomada.Node.Handlers.Conflicts;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
@@ -23,7 +22,7 @@ internal sealed class AdHocHandler : ICpoStations
     private readonly DeviceBroker _broker;
     private readonly DeviceStore _store;
     private readonly StationHandler _stations;
-    private readonly ConflictHandler _conflicts;
+    private readonly StationOrders _orders;
     private readonly ChargingHandler _charging;
     private readonly HandlerLoop _loop;
     private readonly ConcurrentDictionary<(DeviceAddress, MessageId), AwaitedAck> _acks = [];
@@ -37,11 +36,11 @@ internal sealed class AdHocHandler : ICpoStations
 
     public AdHocHandler(
         HandlerLedger ledger, CpoService cpo, DeviceBroker broker, DeviceStore store,
-        StationHandler stations, ConflictHandler conflicts, ChargingHandler charging,
+        StationHandler stations, StationOrders orders, ChargingHandler charging,
         HandlerLoop loop)
     {
         (_ledger, _cpo, _broker, _store) = (ledger, cpo, broker, store);
-        (_stations, _conflicts, _charging, _loop) = (stations, conflicts, charging, loop);
+        (_stations, _orders, _charging, _loop) = (stations, orders, charging, loop);
         cpo.AttachStations(this);
         charging.OnLate = (session, ct) => loop.Spawn(() => NoteDoubtAsync(session, ct), ct);
     }
@@ -249,7 +248,7 @@ internal sealed class AdHocHandler : ICpoStations
         }
 
         LegId? held = _stations.AdmitsHolders(command.Evse) ? command.InPlaceOf : null;
-        Reply walkIn = _conflicts.Decide(_broker.NewId(), command.Evse, held);
+        Reply walkIn = _orders.Decide(_broker.NewId(), command.Evse, held);
         return walkIn.Ok && walkIn.TryRead(out StartReply? free, out _)
             ? new OrderResult(ReplyCode.Ok, null, free.LeaveBy, free.Next)
             : OrderResult.Rejected(walkIn.Code, walkIn.Why!);

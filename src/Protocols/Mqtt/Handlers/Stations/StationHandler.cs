@@ -6,6 +6,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Roaming.Cpo.Reservations;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Stations;
@@ -16,11 +17,10 @@ namespace Tomada.Node.Handlers.Stations;
 /// a restart forgets nothing; only trips are looked at that changed, or whose station owes a word.
 /// </summary>
 internal sealed class StationHandler(
-    HandlerLedger ledger, DeviceBroker broker, Submitter submitter, TimeProvider wall)
+    HandlerLedger ledger, DeviceBroker broker, LegAnswers answers, TimeProvider wall)
 {
     private readonly StationBook _stations = new(ledger, broker, wall);
     private readonly LegBook _legs = new(wall);
-    private readonly LegAnswers _answers = new(submitter);
     private readonly MovedLegs _moved = new(broker, wall);
 
     // To be looked at now.
@@ -84,8 +84,6 @@ internal sealed class StationHandler(
             _trips.Add(id);
         }
     }
-
-    public void On(HandlerInput.Submitted ended) => _answers.On(ended);
 
     public void On(RetiredRows retired)
     {
@@ -291,7 +289,7 @@ internal sealed class StationHandler(
         Commands.SendRepeats();
         NoteChangedLegs();
         _moved.Send(_stations, state, ledger.Now());
-        _answers.Send(state, ct);
+        answers.Send(ct);
     }
 
     private static bool GivesBack(LedgerState state, TripId id) =>
@@ -352,10 +350,10 @@ internal sealed class StationHandler(
         switch (leg.State)
         {
             case LegState.Held when !state.IsPriced(leg.Request):
-                _answers.Add(state, id, RefusalReason.StationRefused, ct);
+                answers.Add(id, RefusalReason.StationRefused, ct);
                 return true;
             case LegState.Held:
-                Ask(state, trip, leg, id, work, ct);
+                Ask(trip, leg, id, work, ct);
                 return true;
             case LegState.Accepted:
                 return true;
@@ -385,22 +383,19 @@ internal sealed class StationHandler(
         }
     }
 
-    private void Ask(
-        LedgerState state, Trip trip, Leg leg, LegId id, LegWork work, CancellationToken ct)
+    private void Ask(Trip trip, Leg leg, LegId id, LegWork work, CancellationToken ct)
     {
         HoldCommand hold = new(id, leg.Request.Evse, leg.Request.Window, leg.Request.EnergyWh);
         bool waiting = Tell(id, leg, work, CommandOp.Hold, hold);
         if (work.Acknowledged.TryGetValue(CommandOp.Hold, out ReplyCode code))
         {
-            _answers.Add(state, id, ReasonOf(code), ct);
-            return;
+            answers.Add(id, ReasonOf(code), ct);
         }
-
-        long leftMs = (trip.DecideBy.UnixMs - ledger.Now().UnixMs) / state.Clock.Factor;
-        long waitMs = Math.Min(work.PatienceMs, leftMs / 2);
-        if (waiting && WallMs - work.SinceMs > waitMs)
+        else if (waiting && answers.IsOverdue(
+            trip, TimeSpan.FromMilliseconds(WallMs - work.SinceMs),
+            TimeSpan.FromMilliseconds(work.PatienceMs)))
         {
-            _answers.Add(state, id, RefusalReason.StationUnreachable, ct);
+            answers.Add(id, RefusalReason.StationUnreachable, ct);
         }
     }
 

@@ -1,8 +1,8 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices.Broker;
-using Tomada.Node.Handlers.Conflicts;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Stations;
@@ -12,10 +12,10 @@ namespace Tomada.Node.Handlers.Stations;
 /// INOPERATIVE of it, and a driver starts an unrecorded session at a station that reports none.
 /// </summary>
 internal sealed class StationOrders(
-    HandlerLedger ledger, DeviceBroker broker, StationHandler stations, ConflictHandler conflicts,
-    TimeProvider wall)
+    HandlerLedger ledger, DeviceBroker broker, StationHandler stations, TimeProvider wall)
 {
     private readonly SortedDictionary<EvseId, Switch> _switches = [];
+    private readonly SortedDictionary<string, long> _timeTold = new(StringComparer.Ordinal);
 
     /// <summary>A station that starts anew knows of no switch.</summary>
     public void OnBoot(BootRequest boot)
@@ -34,6 +34,8 @@ internal sealed class StationOrders(
         {
             told.IsDone = true;
         }
+
+        CorrectClock(message);
     }
 
     /// <summary>Says what has changed until it is acknowledged; called once in a while.</summary>
@@ -68,6 +70,28 @@ internal sealed class StationOrders(
         }
     }
 
+    /// <summary>Whether somebody without a reservation may charge.</summary>
+    public Reply Answer(DeviceAddress from, MessageId id, StartRequest request)
+    {
+        return stations.StationOf(request.Evse) == from
+            ? Decide(id, request.Evse, request.Leg)
+            : Reply.Refused(
+                id, ReplyCode.NotFound,
+                $"body.evse: {request.Evse} does not belong to this station; list it in "
+                    + "request/boot");
+    }
+
+    /// <summary>The same of an EVSE of this company, whoever asks.</summary>
+    public Reply Decide(MessageId id, EvseId evse, LegId? held = null)
+    {
+        AdmissionResult result = AdHocPolicy.Decide(
+            ledger.State(), evse, stations.Shown(evse).StatusForStart, Capabilities.Station,
+            ledger.Now(), held);
+        return result.Why is { } why
+            ? Reply.Refused(id, result.Code, why)
+            : Reply.Done(id, new StartReply(result.LeaveBy, result.Next));
+    }
+
     /// <summary>A car's driver wants to charge without a reservation.</summary>
     public Reply Start(MessageId id, StartRequest request)
     {
@@ -79,7 +103,7 @@ internal sealed class StationOrders(
                     + "request/charge");
         }
 
-        Reply decided = conflicts.Decide(id, request.Evse);
+        Reply decided = Decide(id, request.Evse);
         return !decided.Ok || !decided.TryRead(out StartReply? start, out _)
             || Tell(
                 request.Evse, CommandOp.Start, broker.NewId(),
@@ -96,8 +120,31 @@ internal sealed class StationOrders(
             var known => known?.Availability == Availability.Inoperative,
         };
 
+    internal static bool IsWrong(TimeSpan ahead) => ahead.Duration() > HandlerLimits.StationAhead;
+
     private static Reply Silent(MessageId id, EvseId evse) => Reply.Refused(
         id, ReplyCode.Unavailable, $"the station of {evse} is not connected");
+
+    /// <summary>A station whose clock is wrong is told the time.</summary>
+    private void CorrectClock(Received message)
+    {
+        TimeSpan ahead = TimeSpan.FromMilliseconds(
+            message.Envelope.Ts.UnixMs - wall.GetUtcNow().ToUnixTimeMilliseconds());
+
+        // What was queued is old by nature; only a heartbeat never is.
+        if ((ahead < TimeSpan.Zero && message.Topic is not UpTopic.Heartbeat)
+            || !IsWrong(ahead)
+            || (_timeTold.TryGetValue(message.From.User, out long told)
+                && wall.GetElapsedTime(told) < HandlerLimits.TimeToldPause))
+        {
+            return;
+        }
+
+        BrokerMetrics.Refused("clock");
+        _timeTold[message.From.User] = wall.GetTimestamp();
+        broker.TrySend(
+            message.From, new DownTopic.Node(), broker.NewId(), broker.DescribeNode());
+    }
 
     private bool Tell<T>(EvseId evse, CommandOp op, MessageId id, T body)
         where T : class, IDeviceBody<T> =>

@@ -11,14 +11,18 @@ namespace Tomada.Node.Handlers.Trips;
 /// Replies to request/late, which has no plan. So the legs' energy gives the charging times, and
 /// their windows give the drives. It does no I/O.
 /// </summary>
-internal sealed class ReportedDelay(PlanWorld world, IReadOnlyList<HeldStop> stops)
+internal sealed class ReportedDelay(
+    PlanWorld world, IReadOnlyList<HeldStop> stops, Dictionary<LegId, Timestamp>? arrivals)
 {
     private readonly LedgerState _state = world.State;
     private readonly HeldStops _held = new(world.State, world.Now, world.Retail);
     private readonly BusyWindows _busy = world.View().Busy;
     private readonly ILookup<LocationId, Evse> _offered = ListOffered(world, stops);
 
-    public static Reply Answer(MessageId id, LateRequest request, PlanWorld world)
+    /// <summary>Replies, and adds the arrivals that the request reports to a table.</summary>
+    public static Reply Answer(
+        MessageId id, LateRequest request, PlanWorld world,
+        Dictionary<LegId, Timestamp>? arrivals = null)
     {
         List<HeldStop> stops = [];
         foreach (LegId each in request.Legs.Distinct())
@@ -32,7 +36,21 @@ internal sealed class ReportedDelay(PlanWorld world, IReadOnlyList<HeldStop> sto
             stops.Add(stop);
         }
 
-        return new ReportedDelay(world, stops).Answer(id, request.Arrival, request.StayMs);
+        return new ReportedDelay(world, stops, request.Preview == true ? null : arrivals)
+            .Answer(id, request.Arrival, request.StayMs);
+    }
+
+    /// <summary>Lists the arrivals that a check reports, also at the stops after a delay.</summary>
+    public static IEnumerable<(LegId, Timestamp)> ListArrivals(CheckRequest request, Reply reply)
+    {
+        bool isReport = request.Preview != true && request.Stops.All(each => each.Instead is null)
+            && (request.EndedAt is not null || request.Stops.Any(each => each.Arrival is not null));
+        return isReport && reply.Ok && reply.TryRead(out CheckReply? rest, out _)
+            ? from each in request.Stops.Index().Skip(request.Started == true ? 1 : 0)
+              let arrival = each.Item.Arrival ?? rest.Stops.ElementAtOrDefault(each.Index)?.Arrival
+              where each.Item.Leg is not null && arrival is not null
+              select (each.Item.Leg!.Value, arrival!.Value)
+            : [];
     }
 
     private Reply Answer(MessageId id, Timestamp arrival, long? stayMs)
@@ -117,6 +135,7 @@ internal sealed class ReportedDelay(PlanWorld world, IReadOnlyList<HeldStop> sto
             TimeSpan charging = (needed < stay ? needed : stay) - RoutingLimits.PlugIn;
             TimeSpan slack = needed < stay ? stay - needed : TimeSpan.Zero;
             Timestamp arrival = old.Window.From.Plus(delay);
+            arrivals?.TryAdd(stop.Id, arrival);
             Approach car = new(
                 arrival, choices.Count == 0 ? reported : old.Window.From, slack, slack,
                 HandlerLimits.LateWaitMax);

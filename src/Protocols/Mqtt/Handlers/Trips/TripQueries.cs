@@ -6,13 +6,15 @@ using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers.Conflicts;
 using Tomada.Node.Handlers.Plans;
+using Tomada.Node.Roaming;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
 
-/// <summary>Replies to the requests about trips that change nothing.</summary>
+/// <summary>Replies to the requests about trips that change no reservation.</summary>
 internal sealed class TripQueries(
-    HandlerLedger ledger, DeviceStore store, OwnTrips own, Func<DeviceAddress, RetailPlan?>? planOf)
+    HandlerLedger ledger, DeviceStore store, OwnTrips own, LegDelays delays,
+    Func<DeviceAddress, RetailPlan?>? planOf)
 {
     /// <summary>Prices legs with the same code that prices a reservation.</summary>
     public Reply Preview(MessageId id, DeviceAddress car, PreviewRequest request)
@@ -45,7 +47,10 @@ internal sealed class TripQueries(
             Retail = planOf?.Invoke(car),
             OwnLegs = plans,
         };
-        return ReportedDelay.Answer(id, request, world);
+        Dictionary<LegId, Timestamp> arrivals = [];
+        Reply reply = ReportedDelay.Answer(id, request, world, arrivals);
+        delays.Report(arrivals.Select(each => (each.Key, each.Value)));
+        return reply;
     }
 
     /// <summary>Finds the retail plans of legs. Returns a rejection if one is another car's.
@@ -149,19 +154,20 @@ internal sealed class TripQueries(
         bool isUsable =
             leg is { State: LegState.Charging } or { State: LegState.Confirmed, GivenUpAt: null };
         BrokenLeg? ended = state.Of(Tables.BrokenLegs).GetValueOrDefault(id);
+        bool hasFee = ended?.Reason == BreakReason.NotUsed && !delays.IsLost(id);
         return new TripLegBody(
             id, request.Evse, request.Window, request.EnergyWh, request.Tariff,
             TripCosts.CapOf(state, leg, plan),
             leg.State.ToString().ToUpperInvariant(),
             request.Connector,
             isUsable ? code : null,
-            leg.GivenUpAt,
+            delays.IsLost(id) ? null : leg.GivenUpAt,
             TripCosts.IsOpen(leg) ? TripCosts.Of(state, now, trip, leg, plan) : null,
             NeedsAlternative(state, leg, now)
+                || (delays.NeedsReplacement(id) && now < request.Window.Until)
                 ? Offers.Of(ledger, state, id, now, planOf?.Invoke(car))
                 : null,
-            TripCosts.FeeOf(
-                state, leg, plan, ended?.Reason == BreakReason.NotUsed ? ended.DriverTotal : null),
+            TripCosts.FeeOf(state, leg, plan, hasFee ? ended!.DriverTotal : null),
             leg.MovedFrom,
             plan?.Version);
     }

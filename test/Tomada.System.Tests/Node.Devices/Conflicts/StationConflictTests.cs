@@ -4,18 +4,20 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices.Broker;
-using Tomada.Node.Devices.Rows;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Handlers.Conflicts;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Keys;
+using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Cpo.Reservations;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Tests.Conflicts;
 
-/// <summary>The desk with real rules and a real broker; its company is home and owner.</summary>
-public sealed class ConflictHandlerTests : IAsyncLifetime
+/// <summary>The keeper of reservations with stations, in a company that is also the eMSP.</summary>
+public sealed class StationConflictTests : IAsyncLifetime
 {
     private static readonly EvseId s_evse = EvseId.Parse("br-aaa/dc-1");
     private static readonly EvseId s_near = EvseId.Parse("br-aaa/dc-2");
@@ -28,16 +30,20 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
     private BrokerWorld _world = null!;
     private StationHandler _stations = null!;
     private ChargingHandler _charging = null!;
-    private ConflictHandler _desk = null!;
+    private ReservationKeeper _keeper = null!;
+    private StationReservations _reservations = null!;
+    private BrokenLegNotices _notices = null!;
+    private StationOrders _orders = null!;
     private int _said;
 
-    public ConflictHandlerTests() =>
+    public StationConflictTests() =>
         _ledger = new LocalLedger(BrokerWorld.Company, Rules.Default, _wall);
 
     public async ValueTask InitializeAsync()
     {
         Publish();
         _world = await BrokerWorld.StartAsync();
+        _world.Devices.Database.Write(db => db.Execute(LegDelays.Migration));
         StartHandlers();
         _stations.OnBoot(BrokerWorld.Station, new BootRequest("m", "1", [s_evse, s_near]));
     }
@@ -67,7 +73,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
 
         BrokenLeg broken = _ledger.State.Of(Tables.BrokenLegs)[leg];
         Assert.Equal((BreakReason.Faulted, true), (broken.Reason, broken.IsSigned));
-        _desk.On(new LegBroken(broken));
+        _notices.On(new LegBroken(broken), _ledger.State);
         Work();
         (string topic, string payload) = await car.NextAsync();
         Assert.EndsWith("dn/event/leg-broken", topic, StringComparison.Ordinal);
@@ -80,7 +86,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
             Timestamp.Parse((string)other["window"]!["from"]!) > _ledger.Now(), payload);
 
         // An external broker does not say that a car was offline, so its return repeats the event.
-        _desk.TellAgain(BrokerWorld.Car);
+        _notices.Repeat(BrokerWorld.Car);
         Work();
         Assert.Equal(topic, (await car.NextAsync()).Topic);
     }
@@ -92,10 +98,10 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         await car.SubscribeAsync(BrokerWorld.Car.DownPrefix + "event/#");
         LegId replaced = Broken(minutesAhead: 100);
         Confirm(minutesAhead: 200, replaced.Trip);
-        _desk.Start(_ledger.State);
+        _notices.Start(_ledger.State);
         Work();
         LegId lost = Broken(minutesAhead: 300);
-        _desk.On(new LegBroken(_ledger.State.Of(Tables.BrokenLegs)[lost]));
+        _notices.On(new LegBroken(_ledger.State.Of(Tables.BrokenLegs)[lost]), _ledger.State);
         Work();
 
         (_, string payload) = await car.NextAsync();
@@ -189,8 +195,8 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         _wall.Advance(TimeSpan.FromMinutes(90));
         Work();
         Assert.Equal(BreakReason.Faulted, _ledger.State.Of(Tables.BrokenLegs)[leg].Reason);
-        Work();
-        Assert.Empty(_world.Devices.Database.Read(WatchRows.Read));
+        _keeper.Watches.Prune((_, _) => true);
+        Assert.Empty(_world.Devices.Database.Read(db => LegWatches.Read(db)));
     }
 
     [Theory]
@@ -312,7 +318,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         _wall.Advance(TimeSpan.FromHours(1));
 
         Assert.Equal(
-            first, new LegWatches(_world.Devices.Database, _ledger.Now())[Confirm(10)].UsableAt);
+            first, new LegWatches(_world.Devices.Database, _ledger.Desk)[Confirm(10)].UsableAt);
     }
 
     [Fact]
@@ -468,13 +474,18 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
 
     private void StartHandlers()
     {
-        Submitter submitter = new(
-            _ledger.Desk with { Submit = (body, _) => Task.FromResult(_ledger.Submit(body)) },
-            (_, _) => ValueTask.CompletedTask);
-        _stations = new StationHandler(_ledger.Desk, _world.Broker, submitter, _wall);
-        _charging = new ChargingHandler(_ledger.Desk, submitter, _stations, _wall);
-        _desk = new ConflictHandler(
-            _ledger.Desk, _world.Broker, _world.Devices, submitter, _stations, _charging, _wall);
+        HandlerLedger ledger =
+            _ledger.Desk with { Submit = (body, _) => Task.FromResult(_ledger.Submit(body)) };
+        Database database = _world.Devices.Database;
+        LegDelays delays = new(
+            database, ledger, new MemoryCalls(_wall).Join(ledger.Self),
+            (_, _) => Task.FromResult(true));
+        _keeper = new(ledger, new LegWatches(database, ledger), new(), delays.Find);
+        _stations = new(ledger, _world.Broker, _keeper.Answers, _wall);
+        _charging = new(ledger, new(ledger, (_, _) => ValueTask.CompletedTask), _stations, _wall);
+        _reservations = new(ledger, _keeper, _stations, _charging, _wall);
+        _notices = new(ledger, _world.Broker, _world.Devices, delays, _ => null);
+        _orders = new(ledger, _world.Broker, _stations, _wall);
         _stations.Start(_ledger.State);
     }
 
@@ -525,11 +536,16 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
     private TimeWindow WindowOf(LegId leg) => _ledger.State.FindLeg(leg)!.Request.Window;
 
     private Reply Ask(DeviceAddress from) =>
-        _desk.Answer(from, _world.Broker.NewId(), new StartRequest(s_evse));
+        _orders.Answer(from, _world.Broker.NewId(), new StartRequest(s_evse));
 
     private LegState StateOf(LegId leg) => _ledger.State.Trips[leg.Trip].Legs[0].State;
 
-    private void Work() => _desk.Work(TestContext.Current.CancellationToken);
+    private void Work()
+    {
+        _reservations.Work(TestContext.Current.CancellationToken);
+        _keeper.Watches.Save();
+        _notices.Work();
+    }
 
     private void Show(
         EvseStatus status, LegId? leg, bool signed = false, Ed25519Key? key = null,
@@ -553,7 +569,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         Assert.True(Envelope.TryDecode(payload, out Envelope? envelope, out string? why), why);
         Received message = new(BrokerWorld.Station, topic, envelope, null);
         _stations.On(message);
-        _desk.On(message);
+        _orders.On(message);
         _charging.On(message);
     }
 

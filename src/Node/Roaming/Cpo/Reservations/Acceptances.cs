@@ -1,7 +1,7 @@
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Handlers.Stations;
+namespace Tomada.Node.Roaming.Cpo.Reservations;
 
 /// <summary>
 /// Which of an owner's acceptances go together. A few go at once, each alone; what comes while they

@@ -1,0 +1,210 @@
+using System.Collections.Concurrent;
+using Microsoft.Data.Sqlite;
+using Tomada.Charging;
+using Tomada.Common;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
+using Tomada.Node.Peers.Calls;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Sqlite;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Roaming;
+
+/// <summary>Tells a CPO when the driver of one of its legs will arrive.</summary>
+/// <param name="Leg">The leg.</param>
+/// <param name="Arrival">The ledger time of the arrival.</param>
+/// <param name="IsLost">Whether the CPO has freed the EVSE too early, and must credit the fee.
+/// </param>
+internal sealed record DelayCall(LegId Leg, Timestamp Arrival, bool IsLost)
+{
+    public static Codec<DelayCall> Codec { get; } = RecordCodec<DelayCall>.Versioned(1)
+        .Field(1, "leg", x => x.Leg, LegId.Codec)
+        .Field(2, "arrival", x => x.Arrival, Timestamp.Codec)
+        .Field(3, "isLost", x => x.IsLost, Codecs.Bool);
+
+    public static PeerCall<DelayCall, OrderResult> Call { get; } =
+        new(17, Codec, OrderResult.Codec);
+}
+
+/// <summary>
+/// Stores the arrivals that late drivers have reported. As eMSP it repeats each one until the CPO's
+/// node has stored it too. The latest arrival counts, so the order of calls does not matter.
+/// Thread-safe.
+/// </summary>
+internal sealed class LegDelays
+{
+    public const string Migration = """
+        CREATE TABLE leg_delays (
+            leg TEXT PRIMARY KEY, arrival_ms INTEGER NOT NULL) WITHOUT ROWID, STRICT;
+        """;
+
+    private static readonly Backoff s_retry = new(CpoLimits.RetryMin, CpoLimits.RetryMax);
+
+    private readonly ConcurrentDictionary<LegId, Timestamp> _arrivals;
+    private readonly ConcurrentDictionary<LegId, DelayCall> _untold = [];
+    private readonly ConcurrentDictionary<LegId, bool> _lost = [];
+    private readonly Wakeup _wakeup = new();
+    private readonly Database _database;
+    private readonly HandlerLedger _ledger;
+    private readonly IPeerCalls _calls;
+    private readonly Func<LedgerState, LegId, Task<bool>> _tryCredit;
+    private int _failures;
+
+    public LegDelays(
+        Database database, HandlerLedger ledger, IPeerCalls calls,
+        Func<LedgerState, LegId, Task<bool>> tryCredit)
+    {
+        (_database, _ledger, _calls, _tryCredit) = (database, ledger, calls, tryCredit);
+        _arrivals = new(database.Read(db => db.Select(
+            "SELECT leg, arrival_ms FROM leg_delays",
+            row => KeyValuePair.Create(
+                LegId.Parse(row.GetString(0)), new Timestamp(row.GetInt64(1))))));
+        calls.Handle(DelayCall.Call, (emsp, call, _) => ReceiveAsync(emsp, call));
+    }
+
+    public Timestamp? Find(LegId id) => _arrivals.TryGetValue(id, out Timestamp at) ? at : null;
+
+    /// <summary>Returns whether a CPO has freed the EVSE of a driver who was still expected.
+    /// </summary>
+    public bool IsLost(LegId id) => _lost.ContainsKey(id);
+
+    public bool NeedsReplacement(LegId id) => IsLost(id);
+
+    /// <summary>Stores the arrivals of an own driver. They are on disk when it returns.</summary>
+    public void Report(IEnumerable<(LegId Leg, Timestamp Arrival)> arrivals)
+    {
+        LedgerState state = _ledger.State();
+        (LegId Leg, Timestamp Arrival)[] news = [.. arrivals.Where(each => !(Find(each.Leg)
+            >= each.Arrival) && DelayPolicy.IsDelay(state, each.Leg, each.Arrival, _ledger.Now()))];
+        if (news.Length > 0)
+        {
+            _database.Write(db => news.Sum(each => Save(db, each.Leg, each.Arrival)));
+            Array.ForEach(news, each => Tell(each.Leg));
+        }
+    }
+
+    /// <summary>Takes up a state whose blocks were not seen. Returns the lost legs.</summary>
+    public List<LegId> Start(LedgerState state) => [.. _arrivals.Keys.Where(x => Check(state, x))];
+
+    /// <summary>Takes the effects of each block in order. Returns a leg that is now lost.</summary>
+    public LegId? On(Effect effect, LedgerState after)
+    {
+        // Once the CPO has freed a canceled leg, only this effect shows that the driver gave it up.
+        if (effect is LegGivenUp { Leg: var canceled } && _arrivals.ContainsKey(canceled))
+        {
+            Forget([canceled]);
+        }
+
+        return effect is LegEnded { Leg: var id } && Check(after, id) ? id : null;
+    }
+
+    public Worker CreateWorker() => new("reported delays", StepAsync) { Wakeup = _wakeup };
+
+    private bool Check(LedgerState state, LegId id)
+    {
+        if (Find(id) is not { } arrival || state.FindLeg(id) is not { } leg
+            || state.Trips[id.Trip].Home != _ledger.Self)
+        {
+            return false;
+        }
+
+        bool isLost = DelayPolicy.WasFreedEarly(state, id, arrival);
+        if (isLost ? _lost.TryAdd(id, true) : leg.State == LegState.Confirmed)
+        {
+            Tell(id);
+        }
+
+        return isLost;
+    }
+
+    private void Tell(LegId id)
+    {
+        if (Find(id) is { } arrival)
+        {
+            _untold[id] = new DelayCall(id, arrival, IsLost(id));
+            _wakeup.Set();
+        }
+    }
+
+    private async Task<Due> StepAsync(CancellationToken ct)
+    {
+        Timestamp oldest = _ledger.Now().Plus(-CpoLimits.DelayKept);
+        Forget([.. _arrivals.Where(each => each.Value < oldest).Select(each => each.Key)]);
+        foreach (DelayCall[] batch in _untold.Values.Chunk(CpoLimits.CallsMax))
+        {
+            await Task.WhenAll(batch.Select(call => SendAsync(call, ct)));
+        }
+
+        _failures = _untold.IsEmpty ? 0 : _failures + 1;
+        return Due.In(_untold.IsEmpty ? CpoLimits.PruneInterval : s_retry.After(_failures));
+    }
+
+    private async Task SendAsync(DelayCall call, CancellationToken ct)
+    {
+        Leg? leg = _ledger.StateWith(call.Leg).FindLeg(call.Leg);
+        bool isOwed = leg is not null && leg.Owner != _ledger.Self
+            && (call.IsLost || _ledger.Now() < leg.Request.Window.Until);
+        if (!isOwed || await _calls.CallAsync(
+            leg!.Owner, DelayCall.Call, call, CpoLimits.CallTimeout, ct) is { Code: ReplyCode.Ok })
+        {
+            _untold.TryRemove(KeyValuePair.Create(call.Leg, call));
+        }
+    }
+
+    private async Task<OrderResult> ReceiveAsync(CompanyId emsp, DelayCall call)
+    {
+        (LedgerState state, LegId id) = (_ledger.StateWith(call.Leg), call.Leg);
+        OrderResult later = OrderResult.Rejected(ReplyCode.Busy, $"{id} is not known yet");
+        if (state.FindLeg(id) is not { } leg || leg.Owner != _ledger.Self
+            || state.Trips[id.Trip].Home != emsp
+            || call.Arrival.UnixMs > _ledger.Now().UnixMs + state.Rules.HorizonMs)
+        {
+            return later;
+        }
+
+        if (call.IsLost)
+        {
+            bool isSettled = leg.State == LegState.Unused
+                && (!DelayPolicy.WasFreedEarly(state, id, call.Arrival)
+                    || await _tryCredit(state, id));
+            return isSettled ? OrderResult.Done : later;
+        }
+
+        if (call.Arrival > leg.Request.Window.From && !(Find(id) >= call.Arrival))
+        {
+            await _database.WriteAsync(db => Save(db, id, call.Arrival));
+        }
+
+        return OrderResult.Done;
+    }
+
+    private int Save(SqliteConnection db, LegId id, Timestamp arrival)
+    {
+        _database.AfterSync(
+            () => _arrivals.AddOrUpdate(id, arrival, (_, old) => old > arrival ? old : arrival));
+        return db.Execute(
+            "INSERT INTO leg_delays VALUES (?1, ?2) "
+            + "ON CONFLICT DO UPDATE SET arrival_ms = max(arrival_ms, ?2)",
+            $"{id}", arrival.UnixMs);
+    }
+
+    private void Forget(LegId[] legs)
+    {
+        if (legs.Length > 0)
+        {
+            _database.Write(
+                db => legs.Sum(id => db.Execute("DELETE FROM leg_delays WHERE leg = ?1", $"{id}")));
+        }
+
+        foreach (LegId id in legs)
+        {
+            _arrivals.TryRemove(id, out _);
+            _untold.TryRemove(id, out _);
+            _lost.TryRemove(id, out _);
+        }
+    }
+}
