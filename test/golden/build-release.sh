@@ -16,8 +16,11 @@ if [ ! -e "$folder/built" ]; then
   git -C "$root" archive "$commit" | tar -x -C "$folder"
   # Earlier releases target .NET 10. Today's SDK builds them, and today's runtime runs them.
   rm -f "$folder/global.json"
+  # Up to 1.4.0, the projects are directly in src.
+  project=$folder/src/Tools/Cli
+  [ -d "$project" ] || project=$folder/src/Tomada.Cli
   # Without SourceRevisionId, the program would report the commit of the surrounding checkout.
-  "$root/eng/build.sh" "$folder/src/Tools/Cli" -p:SkipPages=true -p:RunAnalyzers=false \
+  "$root/eng/build.sh" "$project" -p:SkipPages=true -p:RunAnalyzers=false \
     -p:RollForward=Major "-p:SourceRevisionId=$commit" >&2 9>&-
   touch "$folder/built"
 fi

@@ -134,7 +134,7 @@ public sealed class Gateway
     /// <param name="folder">Of the gateway's file.</param>
     /// <param name="station">The charger's name as a station.</param>
     public static string FolderOf(string folder, string station) =>
-        Path.Combine(folder, "chargers", station);
+        Path.Combine(folder, GatewayDatabase.ChargersFolder, station);
 
     /// <summary>Serves until cancelled; takes up chargers that the file names meanwhile.</summary>
     /// <exception cref="GatewayConfigException">The file, a certificate or an address cannot be

@@ -14,7 +14,6 @@ using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
-using Tomada.Ocpp;
 
 namespace Tomada.Node.Hosting;
 

@@ -7,6 +7,10 @@ namespace Tomada.Tidy.Tests;
 /// <summary>The arrows between projects: a project exists only to forbid a reference.</summary>
 public partial class ArchitectureTests
 {
+    /// <summary>The folders of <c>src</c>, from the bottom up.</summary>
+    private static readonly string[] s_groups =
+        ["Core", "Libraries", "Node", "Protocols", "Server", "Tools"];
+
     private static readonly string[] s_core = ["Primitives", "Consensus", "Ledger", "Transparency"];
 
     private static readonly string[] s_pure =
@@ -45,7 +49,7 @@ public partial class ArchitectureTests
             ["Node.Devices"] = ["Node.Roaming", "Ocpp"],
             ["Node.Ocpi"] = ["Node.Roaming", "Import"],
             ["Node.Finance"] = ["Node.Chain", "Settlement"],
-            ["Node.Operations"] = ["Node.Chain", "Ocpp"],
+            ["Node.Operations"] = ["Node.Chain"],
             ["Node"] = ["Node.Devices", "Node.Ocpi", "Node.Finance", "Node.Operations"],
             ["Demo"] = ["Audit", "Import", "Node", "OcpiSimulator"],
             ["Cli"] = ["Audit", "Demo", "Devices", "Node", "Ocpp", "OcpiSimulator"],
@@ -58,6 +62,35 @@ public partial class ArchitectureTests
         where !s_allowed.TryGetValue(Short(project.Key), out string[]? allowed)
             || !allowed.Contains(reference)
         select $"{project.Key} references Tomada.{reference}");
+
+    [Fact]
+    public void Every_source_file_is_in_a_group() => Assert.Equal(
+        s_groups.Order(StringComparer.Ordinal),
+        Repository.Files("src", "").Select(GroupOf).Distinct());
+
+    [Fact]
+    public void No_project_references_a_group_above_its_own()
+    {
+        Dictionary<string, string> groups = Repository.Files("src", ".csproj")
+            .ToDictionary(file => Short(Path.GetFileNameWithoutExtension(file)), GroupOf);
+        Faults.AssertNone(
+            from project in Repository.Projects("src")
+            let own = groups[Short(project.Key)]
+            from reference in References(project.Value)
+            where s_groups.IndexOf(groups[reference]) > s_groups.IndexOf(own)
+            select $"{project.Key} in {own} references Tomada.{reference} in {groups[reference]}");
+    }
+
+    [Fact]
+    public void The_core_consists_of_the_pure_projects() => Assert.Equal(
+        s_pure.Order(StringComparer.Ordinal), Repository.Projects("src/Core").Keys.Select(Short));
+
+    [Fact]
+    public void No_source_path_repeats_a_folder_name() => Faults.AssertNone(
+        from file in Repository.Files("src", "")
+        from name in file.Split('/')[..^1].CountBy(each => each, StringComparer.OrdinalIgnoreCase)
+        where name.Value > 1
+        select $"{file} repeats the folder name {name.Key}");
 
     [Fact]
     public void Ledger_and_consensus_never_see_each_other()
@@ -182,6 +215,8 @@ public partial class ArchitectureTests
         .Descendants("ProjectReference")
         .Select(each => each.Attribute("Include")!.Value.Replace('\\', '/'))
         .Select(path => Short(Path.GetFileNameWithoutExtension(path)));
+
+    private static string GroupOf(string file) => file.Split('/')[1];
 
     private static string Short(string project) => project["Tomada.".Length..];
 

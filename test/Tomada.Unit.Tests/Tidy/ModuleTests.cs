@@ -3,7 +3,8 @@ using System.Text.RegularExpressions;
 namespace Tomada.Tidy.Tests;
 
 /// <summary>
-/// The largest projects are layered: a module (folder) refers only to the modules below it.
+/// The largest projects are layered: a module (folder) refers only to the modules below it. The
+/// module with a project's own name has no folder, and holds all that is in no other module.
 /// </summary>
 public partial class ModuleTests
 {
@@ -29,6 +30,12 @@ public partial class ModuleTests
         ["Tomada.Node.Platform"] = ["Keys", "Configuration", "Sqlite", "Common"],
     };
 
+    private static readonly Dictionary<string, string> s_folders = Repository
+        .Files("src", ".csproj")
+        .ToDictionary(
+            file => Path.GetFileNameWithoutExtension(file),
+            file => file[..(file.LastIndexOf('/') + 1)]);
+
     private static readonly HashSet<string> s_types =
     [
         .. from file in Files()
@@ -42,10 +49,14 @@ public partial class ModuleTests
         select $"{file} lies in no module");
 
     [Fact]
+    public void Every_module_has_files() => Faults.AssertNone(
+        s_modules.SelectMany(each => each.Value, (each, module) => $"{each.Key}/{module}")
+            .Except(Files().Select(file => $"{ProjectOf(file)}/{ModuleOf(file)}")));
+
+    [Fact]
     public void A_namespace_is_its_folder() => Faults.AssertNone(
         from file in Files()
-        let folders = file.Split('/')[2..^1]
-        let expected = string.Join('.', [RootNamespaceOf(ProjectOf(file)), .. folders])
+        let expected = string.Join('.', [RootNamespaceOf(ProjectOf(file)), .. PathOf(file)])
         where !Repository.Lines(file).Contains($"namespace {expected};")
         select $"{file} is not in namespace {expected}");
 
@@ -82,17 +93,31 @@ public partial class ModuleTests
     /// <summary>The program itself stands above every module.</summary>
     private static IEnumerable<string> Files() =>
         from project in s_modules.Keys
-        from file in Repository.Files($"src/{project}", ".cs")
+        from file in Repository.Files(s_folders[project], ".cs")
         where !file.EndsWith("/Program.cs", StringComparison.Ordinal)
         select file;
 
-    private static string ProjectOf(string file) => file.Split('/')[1];
+    private static string ProjectOf(string file) =>
+        s_folders.Single(each => file.StartsWith(each.Value, StringComparison.Ordinal)).Key;
 
     private static string RootNamespaceOf(string project) =>
         string.Join('.', project.Split('.')[..2]);
 
-    private static string ModuleOf(string file) =>
-        file.Split('/') is [_, _, var module, _, ..] ? module : Root;
+    private static string ModuleOf(string file) => PathOf(file).FirstOrDefault(Root);
+
+    /// <summary>Returns a file's module, and its folders inside that module.</summary>
+    private static string[] PathOf(string file)
+    {
+        string project = ProjectOf(file);
+        string own = project.Split('.')[^1];
+        string[] modules = s_modules[project];
+        string[] folders = file[s_folders[project].Length..].Split('/')[..^1];
+        bool hasOwnModule = modules.Contains(own) && s_folders[project].EndsWith(
+            $"/{own}/", StringComparison.Ordinal);
+        return hasOwnModule && !modules.Contains(folders.FirstOrDefault(Root))
+            ? [own, .. folders]
+            : folders;
+    }
 
     [GeneratedRegex(
         @"\b(?<project>Tomada\.(Node|Cli))\.(?<module>\w+)"

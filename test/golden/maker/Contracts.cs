@@ -17,9 +17,12 @@ internal static class Contracts
             .GetMethod("Create")!.Invoke(null, null)!;
         File.WriteAllLines(Path.Combine(target, "commands.txt"), CommandList.Of(program));
 
+        // The folder differs between releases.
+        string server = Path.GetDirectoryName(Directory.GetFiles(
+            Path.Combine(source, "src"), "Tomada.Node.csproj", SearchOption.AllDirectories)[0])!;
         foreach (string file in (string[])
         [
-            Path.Combine(source, "src", "Tomada.Node", "PublicApi", "openapi.json"),
+            Path.Combine(server, "PublicApi", "openapi.json"),
             Path.Combine(source, "docs", "asyncapi.yaml"),
         ])
         {
@@ -27,7 +30,7 @@ internal static class Contracts
         }
 
         File.Copy(
-            Path.Combine(source, "src", "Tomada.Node", "Control", "openapi.json"),
+            Path.Combine(server, "Control", "openapi.json"),
             Path.Combine(work, "control-openapi.json"));
         string schemas = Directory.CreateDirectory(Path.Combine(work, "schemas")).FullName;
         foreach (string file in

@@ -5,7 +5,6 @@ using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
-using Tomada.Ocpp;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Standby;

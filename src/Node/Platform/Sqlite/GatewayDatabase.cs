@@ -12,6 +12,7 @@ namespace Tomada.Node.Sqlite;
 internal static class GatewayDatabase
 {
     public const string Folder = "ocpp";
+    public const string ChargersFolder = "chargers";
     public const string FileName = "gateway.db";
     public const string LockFileName = "gateway.lock";
     public const string HostFileName = "gateway.host";

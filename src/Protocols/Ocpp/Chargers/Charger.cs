@@ -3,6 +3,7 @@ using System.Net;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Ocpp;

@@ -9,7 +9,6 @@ using Tomada.Node.Control.Staff;
 using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
-using Tomada.Ocpp;
 
 namespace Tomada.Node.Hosting.Features;
 

@@ -6,7 +6,6 @@ using Tomada.Node.Hosting;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
-using Tomada.Ocpp;
 
 namespace Tomada.Node.Operations.Tests.Standby;
 

@@ -2,13 +2,13 @@ using System.Globalization;
 using System.Text;
 using Tomada.Common;
 
-namespace Tomada.Ocpp;
+namespace Tomada.Node.Sqlite;
 
 /// <summary>
 /// Keeps transaction numbers unique across a restore. A charging station may still use a number
 /// that it got after the backup, so a restored gateway continues far above those.
 /// </summary>
-public static class RestoredNumbers
+internal static class RestoredNumbers
 {
     private const string FileName = "first-transaction";
 
@@ -21,7 +21,7 @@ public static class RestoredNumbers
     /// <param name="now">The time of the restore.</param>
     public static void Skip(string gatewayFolder, DateTimeOffset now)
     {
-        string chargers = Gateway.FolderOf(gatewayFolder, "");
+        string chargers = Path.Combine(gatewayFolder, GatewayDatabase.ChargersFolder);
         if (!Directory.Exists(chargers))
         {
             return;
@@ -36,7 +36,7 @@ public static class RestoredNumbers
     }
 
     /// <summary>Reads a station's first number after a restore; 1 if there was none.</summary>
-    internal static int FirstOf(string chargerFolder)
+    public static int FirstOf(string chargerFolder)
     {
         string path = Path.Combine(chargerFolder, FileName);
         return File.Exists(path)
