@@ -3,6 +3,7 @@ using NodaTime;
 using NodaTime.Text;
 using Tomada.Api.Control;
 using Tomada.Charging;
+using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;

@@ -1,9 +1,9 @@
+using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
-using Tomada.Node.Roaming;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;

@@ -20,7 +20,7 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
     private const int ProgressEvery = 100;
 
     private readonly ConcurrentDictionary<string, int> _refused = new(StringComparer.Ordinal);
-    private readonly SortedSet<string> _onLedger = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Body> _onLedger = [];
     private readonly SortedDictionary<EvseId, SetEvseAvailability> _offers = [];
     private readonly Dictionary<EvseId, PutEvse> _evses = [];
     private int _published;
@@ -48,7 +48,7 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
 
         foreach (Body each in await control.PublishedAsync(stop))
         {
-            _onLedger.Add(KeyOf(each));
+            _onLedger[PublishedRecords.KeyOf(each)] = each;
             if (each is PutEvse evse)
             {
                 _evses[evse.Evse] = evse;
@@ -81,39 +81,26 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
         {
             Timestamp now = Timestamp.Parse((await control.StatusAsync(stop)).LedgerNow);
             await SubmitAllAsync(
-                stations.Evses.Where(each => each.IsOffered && !IsOffered(each.Id, now, time)
-                        && !IsOutOfOrder(each.Id, now))
-                    .Select(each => new SetEvseAvailability(
-                        each.Id, Availability.Available, now.Plus(time),
-                        _offers.GetValueOrDefault(each.Id)?.Reservable))
-                    .Concat(stations.Evses
-                        .Where(each => !each.IsOffered && HasValidOffer(each.Id, now))
-                        .Select(each => new SetEvseAvailability(
-                            each.Id, Availability.Inoperative, now.Plus(time)))),
-                all,
+                stations.Evses.Select(each => FindOffer(each, now, time)).OfType<Body>(), all,
                 stop);
         }
     }
 
-    /// <summary>
-    /// Checks for an offer that lasts at least half the time, and needs no renewal.
-    /// </summary>
-    private bool IsOffered(EvseId evse, Timestamp now, TimeSpan time) =>
-        _offers.TryGetValue(evse, out SetEvseAvailability? existing)
-        && existing.Availability == Availability.Available
-        && existing.ValidUntil >= now.Plus(time / 2);
-
-    /// <summary>Only staff or the station report a fault, so a folder must not undo it.</summary>
-    private bool IsOutOfOrder(EvseId evse, Timestamp now) =>
-        _offers.TryGetValue(evse, out SetEvseAvailability? existing)
-        && existing.Availability == Availability.OutOfOrder && existing.ValidUntil > now;
-
-    /// <summary>Checks whether an offer from an earlier run is still valid.</summary>
-    private bool HasValidOffer(EvseId evse, Timestamp now) =>
-        _offers.TryGetValue(evse, out SetEvseAvailability? existing)
-        && existing.Availability == Availability.Available && existing.ValidUntil > now;
-
-    private static string KeyOf(Body body) => Digest.Of(Body.Codec.Encode(body)).ToString();
+    /// <summary>Returns the change that an EVSE's offer needs, or null.</summary>
+    private SetEvseAvailability? FindOffer(FolderEvse evse, Timestamp now, TimeSpan time)
+    {
+        SetEvseAvailability? old = _offers.GetValueOrDefault(evse.Id);
+        return (evse.IsOffered, old?.Availability) switch
+        {
+            // Only staff or the station report a fault, so a folder must not undo it.
+            (true, Availability.OutOfOrder) when old!.ValidUntil > now => null,
+            (true, Availability.Available) when old!.ValidUntil >= now.Plus(time / 2) => null,
+            (true, _) => new(evse.Id, Availability.Available, now.Plus(time), old?.Reservable),
+            (false, Availability.Available) when old!.ValidUntil > now =>
+                new(evse.Id, Availability.Inoperative, now.Plus(time)),
+            _ => null,
+        };
+    }
 
     private Task SubmitAllAsync(IEnumerable<Body> bodies, int all, CancellationToken stop) =>
         Parallel.ForEachAsync(
@@ -121,13 +108,14 @@ public sealed class PublishRun(ControlClient control, Action<string> progress)
             new ParallelOptions { MaxDegreeOfParallelism = InFlightMax, CancellationToken = stop },
             async (body, ct) =>
             {
-                if (_onLedger.Contains(KeyOf(body)))
+                Body? published = _onLedger.GetValueOrDefault(PublishedRecords.KeyOf(body));
+                if (new RecordChange(body, published).IsNeeded)
                 {
-                    Interlocked.Increment(ref _unchanged);
+                    await SubmitAsync(body, ct);
                 }
                 else
                 {
-                    await SubmitAsync(body, ct);
+                    Interlocked.Increment(ref _unchanged);
                 }
 
                 int done = Interlocked.Increment(ref _done);

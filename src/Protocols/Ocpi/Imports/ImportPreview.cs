@@ -98,8 +98,8 @@ internal sealed class ImportPreview
             .ToLookup(IsSkipped);
         return new ImportPreviewAnswer(
             Id, [.. _list.OtherCompanies.Select(each => each.Value)],
-            plan.Count(each => each is PutLocation), plan.Count(each => each is PutEvse),
-            plan.Count(each => each is PutOcpiTariff), plan.Repriced,
+            plan.Count<PutLocation>(), plan.Count<PutEvse>(), plan.Count<PutOcpiTariff>(),
+            plan.Repriced,
             Stations.LeftOut.GetValueOrDefault(FolderStations.NoTariff), plan.Rows(),
             [.. notes[true]],
             [

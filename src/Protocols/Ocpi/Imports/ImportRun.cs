@@ -1,7 +1,7 @@
-using System.Diagnostics;
 using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
@@ -93,14 +93,6 @@ internal sealed class ImportRun(string dataDirectory, CancellationToken stopping
         }
     }
 
-    private static string IdOf(Body body) => body switch
-    {
-        PutOcpiTariff each => each.Id.ToString(),
-        PutLocation each => each.Location.ToString(),
-        PutEvse each => each.Evse.ToString(),
-        _ => throw new UnreachableException(body.Kind),
-    };
-
     private async Task RunAsync(Func<CancellationToken, Task> work)
     {
         try
@@ -124,7 +116,7 @@ internal sealed class ImportRun(string dataDirectory, CancellationToken stopping
         while (Read().Failures.Length < UploadLimits.ImportFailuresMax)
         {
             SubmitResult result =
-                await submitter.SubmitAsync($"{body.Kind} {IdOf(body)}", body, stop);
+                await submitter.SubmitAsync(PublishedRecords.KeyOf(body), body, stop);
             if (result.Outcome is { IsApplied: true })
             {
                 Count(1);
@@ -135,7 +127,7 @@ internal sealed class ImportRun(string dataDirectory, CancellationToken stopping
             bool isRejected = result.End.Outcome is not null || result.End.HasFailed;
             if (isRejected || attempts == UploadLimits.ImportAttemptsMax)
             {
-                Fail(IdOf(body), result.End.Why ?? "");
+                Fail(PublishedRecords.IdOf(body), result.End.Why ?? "");
                 return;
             }
 

@@ -1,3 +1,4 @@
+using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Ocpi.Connections;
@@ -47,13 +48,7 @@ internal sealed class SiteChanges(SitePlan plan, OcpiConnection connection, Faul
     }
 
     public IEnumerable<Body> TariffsAndLocation(LedgerState state) =>
-        plan.First.Where(body => IsLive && body switch
-        {
-            PutOcpiTariff each =>
-                state.TariffHashes.GetValueOrDefault(each.Id) != each.Tariff.Hash(),
-            PutLocation each => !IsSame(each, state.Locations.GetValueOrDefault(each.Location)),
-            _ => true,
-        });
+        plan.First.Where(body => IsLive && RecordChange.Of(state, body).IsNeeded);
 
     public IEnumerable<Body> Evses(LedgerState state)
     {
@@ -64,7 +59,7 @@ internal sealed class SiteChanges(SitePlan plan, OcpiConnection connection, Faul
             if (IsLive && row.Status.Exists())
             {
                 if (!HasFailed && plan.Evses.TryGetValue(id, out PutEvse? wanted)
-                    && !IsSame(wanted, published))
+                    && new RecordChange(wanted, published).IsNeeded)
                 {
                     yield return wanted;
                 }
@@ -160,7 +155,4 @@ internal sealed class SiteChanges(SitePlan plan, OcpiConnection connection, Faul
 
     private static bool HasStation(LedgerState state, EvseRow row) =>
         FindActive(state, row.Evse.Id) is { } evse && SiteNames.HasStation(evse.Published);
-
-    private static bool IsSame(Body wanted, Body? published) => published is not null
-        && Digest.Of(Body.Codec.Encode(wanted)) == Digest.Of(Body.Codec.Encode(published));
 }

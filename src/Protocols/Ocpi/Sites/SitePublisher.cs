@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
@@ -221,7 +222,7 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
         // Many locations share a tariff, which is submitted once.
         foreach (IGrouping<string, (SiteChanges Site, Body Body)>[] part in batch
             .SelectMany(step, (site, body) => (Site: site, Body: body))
-            .GroupBy(each => KeyOf(each.Body))
+            .GroupBy(each => PublishedRecords.KeyOf(each.Body))
             .Chunk(SiteLimits.InFlightMax))
         {
             SubmitResult[] results =
@@ -237,17 +238,7 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
     }
 
     private Task<SubmitResult> SubmitAsync(Body body, CancellationToken ct) =>
-        context.Submitter.SubmitAsync(KeyOf(body), body, ct);
-
-    private static string KeyOf(Body body) => $"{body.Kind} " + body switch
-    {
-        PutOcpiTariff each => $"{each.Id}",
-        PutTariff each => $"{each.Id}",
-        PutLocation each => $"{each.Location}",
-        PutEvse each => $"{each.Evse}",
-        SetEvseAvailability each => $"{each.Evse}",
-        _ => $"{Digest.Of(Body.Codec.Encode(body))}",
-    };
+        context.Submitter.SubmitAsync(PublishedRecords.KeyOf(body), body, ct);
 
     private static void SaveDetails(SqliteConnection db, SiteChanges changes)
     {

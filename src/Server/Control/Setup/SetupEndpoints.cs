@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
+using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
@@ -9,7 +10,6 @@ using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
 using Tomada.Node.Evses;
 using Tomada.Node.Ocpi;
-using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Imports;
 using Tomada.Node.Roaming.Cards;
@@ -179,12 +180,13 @@ internal sealed partial class SheetLocations
         _read[id] = (wanted, row.Line);
         Index(wanted);
         _zones.Check(row.Line, wanted.TimeZone, PointOf(wanted));
-        if (_report.Count("LOCATIONS", published is null, wanted != published))
+        RecordChange compared = new(wanted, published);
+        if (_report.Count("LOCATIONS", compared.IsNew, compared.Differs))
         {
             Changes.Add(wanted);
         }
 
-        if (published is not null && wanted != published)
+        if (published is not null && compared.Differs)
         {
             string change = $"{Describe(published)} → {Describe(wanted)}";
             _report.Warn(

@@ -9,12 +9,8 @@ namespace Tomada.Node.Control.Sheets;
 /// <summary>Collects the changes and problems of a spreadsheet for its preview.</summary>
 internal sealed class SheetReport(Sheet sheet, Language t)
 {
-    private const string Added = "ADDED";
-    private const string Changed = "CHANGED";
-    private const string Unchanged = "UNCHANGED";
-
     private readonly List<InvalidCellException> _problems = [.. sheet.Problems];
-    private readonly List<(string Kind, string Change)> _records = [];
+    private readonly List<(string Kind, bool IsNew, bool Differs)> _records = [];
     private readonly List<SheetRowAnswer> _rows = [];
     private readonly SortedSet<string> _warnings = new(StringComparer.Ordinal);
     private readonly List<(int Line, string Text, bool IsOfValue)> _doubts = [];
@@ -25,7 +21,7 @@ internal sealed class SheetReport(Sheet sheet, Language t)
     public int Changes { get; private set; }
 
     /// <summary>The number of stations or drivers that those records belong to.</summary>
-    public int ChangedRows => _rows.Count(each => each.Change != Unchanged);
+    public int ChangedRows => _rows.Count(each => each.Change != ImportPlan.Unchanged);
 
     /// <summary>Reads each record, and notes the first problem of those that are invalid.</summary>
     public void ReadEach<T>(IEnumerable<T> records, Action<T> read)
@@ -46,13 +42,13 @@ internal sealed class SheetReport(Sheet sheet, Language t)
     /// <summary>Counts a record, and returns whether it must be written.</summary>
     public bool Count(string kind, bool isNew, bool differs)
     {
-        _records.Add((kind, ChangeOf(isNew, differs)));
+        _records.Add((kind, isNew, differs && !isNew));
         Changes += isNew || differs ? 1 : 0;
         return isNew || differs;
     }
 
     public void Show(int line, string name, string[] details, bool isNew, bool differs) =>
-        _rows.Add(new(line, name, details, ChangeOf(isNew, differs)));
+        _rows.Add(new(line, name, details, ImportPlan.NameOf(isNew, differs)));
 
     public void Warn(string english, string portuguese) => _warnings.Add(t[english, portuguese]);
 
@@ -73,10 +69,10 @@ internal sealed class SheetReport(Sheet sheet, Language t)
     public SheetPreviewAnswer Describe() => new(
         [
             .. from each in _records
-               group each.Change by each.Kind into kind
+               group each by each.Kind into kind
                select new SheetCountAnswer(
-                   kind.Key, kind.Count(x => x == Added), kind.Count(x => x == Changed),
-                   kind.Count(x => x == Unchanged)),
+                   kind.Key, kind.Count(x => x.IsNew), kind.Count(x => x.Differs),
+                   kind.Count(x => !x.IsNew && !x.Differs)),
         ],
         [.. _rows],
         [.. GroupProblems().Take(UploadLimits.SheetProblemsMax).Select(Name)],
@@ -105,13 +101,6 @@ internal sealed class SheetReport(Sheet sheet, Language t)
                 + "set ignoreOtherColumns.");
         }
     }
-
-    private static string ChangeOf(bool isNew, bool differs) => (isNew, differs) switch
-    {
-        (true, _) => Added,
-        (_, true) => Changed,
-        _ => Unchanged,
-    };
 
     private IEnumerable<InvalidCellException[]> GroupProblems() =>
         from problem in _problems.DistinctBy(each => (each.Cell.Line, each.Cell.Column))

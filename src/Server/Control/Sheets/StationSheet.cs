@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.Common;
 using Tomada.DeviceApi;
+using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chargers;
@@ -128,16 +129,13 @@ internal sealed class StationSheet
 
     private void CompareEvse(string station, PutEvse wanted, int line)
     {
-        PutEvse? published = _state.Evses.GetValueOrDefault(wanted.Evse) is
-        { IsWithdrawn: false } known ? known.Published : null;
-        bool differs = published is not null
-            && !PutEvse.Codec.Encode(wanted).SequenceEqual(PutEvse.Codec.Encode(published));
-        if (_report.Count("EVSES", published is null, differs))
+        RecordChange change = RecordChange.Of(_state, wanted);
+        if (_report.Count("EVSES", change.IsNew, change.Differs))
         {
             Evses.Add((station, wanted));
         }
 
-        if (published is not null && published.Tariff != wanted.Tariff)
+        if (change.RepricesEvse)
         {
             _report.Warn(
                 line,

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Tomada.Common;
 using Tomada.Ledger;
+using static Tomada.Import.Publishing.PublishedRecords;
 
 namespace Tomada.Cli.Publish;
 
@@ -43,15 +44,6 @@ internal sealed class Published(IReadOnlyList<Body> all)
             ? evses.Select(each => new WithdrawEvse(each.Evse))
             : [new WithdrawLocation(site.Location)],
         _ => throw new UnreachableException(found.Kind),
-    };
-
-    public static string IdOf(Body body) => body switch
-    {
-        PutEvse evse => $"{evse.Evse}",
-        PutTariff tariff => $"{tariff.Id}",
-        PutOcpiTariff tariff => $"{tariff.Id}",
-        PutLocation site => $"{site.Location}",
-        _ => throw new UnreachableException(body.Kind),
     };
 
     /// <summary>Describes what an applied transaction did.</summary>

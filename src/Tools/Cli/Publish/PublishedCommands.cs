@@ -7,6 +7,7 @@ using System.Text.Json.Nodes;
 using System.Text.Unicode;
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Import.Publishing;
 using Tomada.Ledger;
 
 namespace Tomada.Cli.Publish;
@@ -123,7 +124,7 @@ internal static class PublishedCommands
     private static string ListOf(Published all)
     {
         List<string> lines =
-            [.. all.Prices.Select(each => $"Tariff {Published.IdOf(each)}: {PriceWords.Of(each)}")];
+            [.. all.Prices.Select(x => $"Tariff {PublishedRecords.IdOf(x)}: {PriceWords.Of(x)}")];
         foreach (PutLocation site in all.Sites)
         {
             lines.Add($"Location {site.Location}: {site.Name}, {site.City}");
