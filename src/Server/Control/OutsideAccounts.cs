@@ -5,8 +5,6 @@ using Tomada.Node.Agreements;
 using Tomada.Node.Bank;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
-using Tomada.Node.Ocpi;
-using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
@@ -18,12 +16,17 @@ using Tomada.Settlement.Statements;
 
 namespace Tomada.Node.Control;
 
+/// <summary>Finds the OCPI IDs by which a partner knows a line's session and CDR.</summary>
+internal delegate (string Session, string? Cdr) FindPartnerIds(
+    OutsideLine line, Timestamp saleClosedAt);
+
 /// <summary>
 /// Gives what eMSPs outside the network owe to the invoices, the statements, bank matching and the
 /// list of things to do. Thread-safe.
 /// </summary>
 internal sealed class OutsideAccounts(
-    LedgerClient ledger, EmspService emsp, DriverBills bills, BankService bank, OcpiService ocpi)
+    LedgerClient ledger, EmspService emsp, DriverBills bills, BankService bank,
+    FindPartnerIds findIds)
 {
     private const string Page = "finance/partners";
 
@@ -305,19 +308,18 @@ internal sealed class OutsideAccounts(
         }
     }
 
-    /// <summary>The line has the session's OCPI IDs, by which the partner knows it.</summary>
     private StatementLine ToStatementLine(OutsideLine line, Timestamp saleClosedAt)
     {
         (OutsideSale sale, TaxPart sum) = (line.Sale, line.Sale.Sum);
+        (string session, string? cdr) = findIds(line, saleClosedAt);
         StatementLine charge = new(
-            LineKind.Cdr, SessionJson.IdOf(ledger.Self, sale.Leg), sale.Leg, sale.Party,
-            ledger.Self, sale.Evse, sale.EndedAt, sum.EnergyWh, sum.Net, sum.Total, Entry: null)
+            LineKind.Cdr, session, sale.Leg, sale.Party, ledger.Self, sale.Evse, sale.EndedAt,
+            sum.EnergyWh, sum.Net, sum.Total, Entry: null)
         {
             Taxes = sale.Parts,
             IsReverseCharged = sale.IsReverseCharged,
             Period = line.Period,
-            CdrId = ocpi.Bridge?.Context.Database.Read(db => SessionTables.FindCdrId(
-                db, sale.Leg, sum.Total, saleClosedAt.UnixMs, line.Corrects is not null)),
+            CdrId = cdr,
         };
         return line.Corrects is null ? charge : charge with
         {

@@ -48,7 +48,7 @@ public partial class ArchitectureTests
             ["Node.Roaming"] = ["Node.Chain", "Settlement"],
             ["Node.Devices"] = ["Node.Roaming", "Ocpp"],
             ["Node.Ocpi"] = ["Node.Roaming", "Import"],
-            ["Node.Finance"] = ["Node.Chain", "Settlement"],
+            ["Node.Finance"] = ["Node.Roaming"],
             ["Node.Operations"] = ["Node.Chain"],
             ["Node"] = ["Node.Devices", "Node.Ocpi", "Node.Finance", "Node.Operations"],
             ["Demo"] = ["Audit", "Import", "Node", "OcpiSimulator"],

@@ -5,6 +5,8 @@ using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Ocpi;
+using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Partners;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Disputes;
@@ -56,7 +58,14 @@ internal static class FinanceFeature
 
     private static OutsideAccounts StartOutside(IServiceProvider node)
     {
-        OutsideAccounts accounts = ActivatorUtilities.CreateInstance<OutsideAccounts>(node);
+        OcpiService ocpi = node.GetRequiredService<OcpiService>();
+        LedgerClient ledger = node.GetRequiredService<LedgerClient>();
+        FindPartnerIds ids = (line, closedAt) => (
+            SessionJson.IdOf(ledger.Self, line.Sale.Leg),
+            ocpi.Bridge?.Context.Database.Read(db => SessionTables.FindCdrId(
+                db, line.Sale.Leg, line.Sale.Sum.Total, closedAt.UnixMs,
+                line.Corrects is not null)));
+        OutsideAccounts accounts = ActivatorUtilities.CreateInstance<OutsideAccounts>(node, ids);
         BankService bank = node.GetRequiredService<BankService>();
         bank.ListOutside = accounts.ListPaymentsAsync;
         bank.RecordOutside = accounts.RecordAsync;
