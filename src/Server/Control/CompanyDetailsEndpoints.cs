@@ -5,6 +5,7 @@ using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Outside;
 using Tomada.Node.Partners;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;

@@ -7,6 +7,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Outside;
 using Tomada.Node.Partners;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;

@@ -9,6 +9,7 @@ using Tomada.Node.Control.Staff;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Outside;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Primitives;

@@ -10,6 +10,7 @@ using Tomada.Node.Control.Staff;
 using Tomada.Node.DriverApp;
 using Tomada.Node.Evses;
 using Tomada.Node.Ocpi;
+using Tomada.Node.Outside;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;

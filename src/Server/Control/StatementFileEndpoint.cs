@@ -5,6 +5,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Outside;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Statements;
 using Tomada.Node.Storage;

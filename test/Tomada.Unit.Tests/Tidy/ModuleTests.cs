@@ -22,7 +22,7 @@ public partial class ModuleTests
         ["Tomada.Node"] = ["Hosting", "Telemetry", "PublicApi", "Control", "Pages"],
         ["Tomada.Node.Operations"] = ["Standby", "Backup"],
         ["Tomada.Node.Finance"] =
-            ["Postgres", "Bank", "Agreements", "Statements", "Judging", "Partners"],
+            ["Postgres", "Outside", "Bank", "Agreements", "Statements", "Judging", "Partners"],
         ["Tomada.Node.Ocpi"] = ["Imports", "Ocpi"],
         ["Tomada.Node.Devices"] = ["Handlers", "Evses", "Chargers", "DriverApp", "Devices"],
         ["Tomada.Node.Roaming"] = ["Sessions", "Roaming"],

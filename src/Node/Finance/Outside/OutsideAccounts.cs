@@ -14,7 +14,7 @@ using Tomada.Settlement.Banks.Matching;
 using Tomada.Settlement.Invoices;
 using Tomada.Settlement.Statements;
 
-namespace Tomada.Node.Control;
+namespace Tomada.Node.Outside;
 
 /// <summary>Finds the OCPI IDs by which a partner knows a line's session and CDR.</summary>
 internal delegate (string Session, string? Cdr) FindPartnerIds(

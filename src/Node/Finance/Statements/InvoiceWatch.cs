@@ -6,7 +6,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Control;
+namespace Tomada.Node.Statements;
 
 /// <summary>A closed settlement period, or a closed month of the roaming partners.</summary>
 /// <param name="Number">The period's number, or a month such as 202701.</param>

@@ -7,6 +7,7 @@ using Tomada.Node.Control;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Emsp;
+using Tomada.Node.Outside;
 using Tomada.Node.Partners;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Disputes;

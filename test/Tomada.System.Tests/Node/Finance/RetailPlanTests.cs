@@ -14,6 +14,7 @@ using Tomada.Node.Peers;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using static Tomada.Node.Tests.Hosting.TestClockTests;

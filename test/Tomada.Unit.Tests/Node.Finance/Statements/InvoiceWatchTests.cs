@@ -1,10 +1,10 @@
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Api.Control;
 using Tomada.Common;
-using Tomada.Node.Control;
+using Tomada.Node.Statements;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Tests.Control;
+namespace Tomada.Node.Finance.Tests.Statements;
 
 /// <summary>Periods 1 to 3 and the partners' month 202701 are closed.</summary>
 public sealed class InvoiceWatchTests
