@@ -8,7 +8,8 @@ namespace Tomada.Ocpp;
 /// </summary>
 internal sealed class TransactionEvents(
     ChargerParts parts, ConnectorHandler connectors, TransactionStore store, TransactionFlow flow,
-    TransactionStarts starts, TransactionHandler transactions)
+    TransactionStarts starts, TagAuthorizer tags, UnbilledEnergy unbilled,
+    StartHandler startHandler, ReadingHandler readingHandler, StopHandler stopHandler)
 {
     public const string RecordName = "pending.json";
 
@@ -34,13 +35,13 @@ internal sealed class TransactionEvents(
         if (transaction is null)
         {
             return next.Stop is null
-                ? await transactions.Tags.AuthorizeAsync(next.Token).ConfigureAwait(false)
+                ? await tags.AuthorizeAsync(next.Token).ConfigureAwait(false)
                 : TagAnswer.Unknown;
         }
 
         return transaction.IsDone || transaction.BelongsTo(next.Token)
-            ? transactions.Tags.LimitCache(
-                await transactions.DecideAsync(transaction).ConfigureAwait(false), next.Token,
+            ? tags.LimitCache(
+                await startHandler.DecideAsync(transaction).ConfigureAwait(false), next.Token,
                 transaction)
             : TagAnswer.Unknown;
     }
@@ -161,11 +162,11 @@ internal sealed class TransactionEvents(
                 return Start(pending, evse);
             }
 
-            transactions.Unbilled.ReportWithoutEvse(pending);
+            unbilled.ReportWithoutEvse(pending);
         }
         else if (pending is { Events.StartedAt: null, Stop: { } stop })
         {
-            transactions.Unbilled.ReportStop(stop, pending.Evse);
+            unbilled.ReportStop(stop, pending.Evse);
         }
 
         Forget(pending);
@@ -181,11 +182,11 @@ internal sealed class TransactionEvents(
             : Open(pending, evse, known);
         if (pending.Stop is { } stop)
         {
-            transactions.Stop(started, stop with { Readings = pending.Readings });
+            stopHandler.Stop(started, stop with { Readings = pending.Readings });
         }
         else
         {
-            transactions.Read(
+            readingHandler.Read(
                 started, pending.Readings, pending.Events.NewestAt, !pending.IsOffline,
                 (open, at) => WithState(open, at, pending.ChargingState, isHalted: false));
         }
@@ -207,12 +208,12 @@ internal sealed class TransactionEvents(
             // The next payer begins where the previous one ends.
             register ??= TransactionEnergy.LastRegister(before);
             Keep(pending with { Readings = [new MeterSample(at, register), .. pending.Readings] });
-            transactions.Stop(
+            stopHandler.Stop(
                 before, new StopReport(before.Name, register, at, false, []) { HasLeft = true });
         }
 
         string tag = pending.Token ?? parts.Starts.Find(pending.RemoteStartId, null)?.Tag ?? "";
-        return transactions.Open(new StartReport(evse, tag, register, at, pending.Name)
+        return startHandler.Open(new StartReport(evse, tag, register, at, pending.Name)
         {
             ConnectorId = pending.ConnectorId,
             RemoteStartId = pending.RemoteStartId,
@@ -245,14 +246,14 @@ internal sealed class TransactionEvents(
 
         if (next.Stop is { } stop)
         {
-            transactions.Stop(after, stop);
+            stopHandler.Stop(after, stop);
         }
         else
         {
             bool isNewest = events.IsNewest(next);
             bool isHalted = isNewest ? IsHalted(before, next) : before.IsHalted;
             after = after with { IsHalted = isHalted };
-            transactions.Read(
+            readingHandler.Read(
                 after, next.Readings, next.At, !next.IsOffline,
                 (open, at) => WithState(open, at, next.ChargingState, isHalted && isNewest));
             if (after is { IsOpen: true, IsHalted: true } && !before.IsHalted
@@ -307,7 +308,7 @@ internal sealed class TransactionEvents(
         if (possible.Length > 1)
         {
             possible = Array.FindAll(possible, number => !connectors.IsFree(number)
-                && !transactions.Has(each => each.Connector == number));
+                && !store.Active.Any(each => each.Connector == number));
         }
 
         return possible is [int only] ? only : null;

@@ -39,7 +39,7 @@ internal sealed class Ocpp16 : Ocpp16Orders
                 return await StartAsync(call, desk).ConfigureAwait(false);
             case "MeterValues":
                 desk.Check(call, "connectorId", "meterValue");
-                desk.Transactions.Hear(new ReadingsReport(
+                desk.Transactions.Readings.Handle(new ReadingsReport(
                     said.Int("connectorId"), said.Text("transactionId"),
                     MeterValues.Parse(said, "meterValue")));
                 return [];
@@ -85,7 +85,7 @@ internal sealed class Ocpp16 : Ocpp16Orders
     {
         JsonElement said = call.Payload;
         desk.Check(call, "connectorId", "idTag", "meterStart", "timestamp");
-        StartAnswer started = await desk.Transactions.StartAsync(new StartReport(
+        StartAnswer started = await desk.Transactions.Starts.StartAsync(new StartReport(
             said.Int("connectorId") ?? desk.OnlyConnector, said.Text("idTag") ?? string.Empty,
             MeterValues.ParseRegister(said, "meterStart"), said.Time("timestamp")))
             .ConfigureAwait(false);
@@ -100,7 +100,7 @@ internal sealed class Ocpp16 : Ocpp16Orders
     {
         JsonElement said = call.Payload;
         desk.Check(call, "transactionId", "meterStop", "timestamp");
-        OcppTransaction? stopped = desk.Transactions.Stop(new StopReport(
+        OcppTransaction? stopped = desk.Transactions.Stops.Stop(new StopReport(
             said.Text("transactionId"), MeterValues.ParseRegister(said, "meterStop"),
             said.Time("timestamp"), IsFault(said.Text("reason")),
             MeterValues.Parse(said, "transactionData"))
