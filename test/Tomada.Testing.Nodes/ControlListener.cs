@@ -23,7 +23,9 @@ internal sealed class ControlListener : ILoggerFactory, IAsyncDisposable
     {
         _logger = logger;
         _tasks = new(wall, logger, CancellationToken.None);
-        _services = NodeHost.Compose(new(data, config, wall, SnapshotLook.Default), _tasks, this);
+        _services = NodeHost.Compose(
+            new(data, config, wall, SnapshotLook.Default), new(data, config, wall, logger), _tasks,
+            this);
         Server = ControlServer.Build(data, _services);
     }
 

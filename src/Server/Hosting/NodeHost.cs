@@ -87,19 +87,17 @@ public static class NodeHost
         // It listens only once cards can be checked. Until then, stations use their offline rules.
         Task? gateway = null;
         started += _ => gateway ??= embedded.RunAsync(ending.Token);
-        settings.CheckGateway = embedded.CheckHealth;
         try
         {
             // The features restart after a change of the identity or TLS key, at edition 4, and
             // when the node is far behind. Startup loads a snapshot, so no feature has to handle
             // skipped blocks. They keep their ports, because devices know those addresses.
-            while (await RunFeaturesAsync(settings, logs, started, stop) is { } bound)
+            while (await RunFeaturesAsync(settings, embedded, logs, started, stop) is { } bound)
             {
                 settings = new(
                     dataDirectory, config.ListeningAt(bound), settings.Clock,
                     SnapshotLook.After(settings.Clock))
                 {
-                    CheckGateway = embedded.CheckHealth,
                     Port = port,
                     HasReplayFailed = settings.HasReplayFailed,
                 };
@@ -122,8 +120,9 @@ public static class NodeHost
     /// <summary>Creates the container of one start of the features, without starting them.
     /// </summary>
     internal static ServiceProvider Compose(
-        NodeSettings settings, Supervisor tasks, ILoggerFactory logs) =>
+        NodeSettings settings, EmbeddedGateway gateway, Supervisor tasks, ILoggerFactory logs) =>
         FeatureList.Create(tasks, logs)
+            .AddSingleton(gateway)
             .AddSharedServices(settings)
             .AddFeatures()
             .BuildServiceProvider();
@@ -193,11 +192,11 @@ public static class NodeHost
 
     /// <returns>The bound addresses if the features must restart; otherwise null.</returns>
     private static async Task<NodeEndpoints?> RunFeaturesAsync(
-        NodeSettings settings, ILoggerFactory logs, Action<IServiceProvider>? started,
-        CancellationToken stop)
+        NodeSettings settings, EmbeddedGateway gateway, ILoggerFactory logs,
+        Action<IServiceProvider>? started, CancellationToken stop)
     {
         using Supervisor tasks = new(settings.Clock, logs.CreateLogger<Supervisor>(), stop);
-        await using ServiceProvider services = Compose(settings, tasks, logs);
+        await using ServiceProvider services = Compose(settings, gateway, tasks, logs);
         // This takes the directory's lock. Without it, endpoints.json is another process's file.
         DataDirectoryFeature directory = services.GetRequiredService<DataDirectoryFeature>();
         try
@@ -207,16 +206,15 @@ public static class NodeHost
             await services.StartFeaturesAsync(stop);
             started?.Invoke(services);
             bool restarts = await RunWorkersAsync(tasks, services.GetRequiredService<NodeStore>());
-            ReplicationLoop loop = services.GetRequiredService<ReplicationLoop>();
             if (restarts)
             {
-                settings.HasReplayFailed = loop.LacksFirstBlock;
+                settings.HasReplayFailed =
+                    services.GetRequiredService<ReplicationLoop>().LacksFirstBlock;
                 return directory.Endpoints;
             }
 
             // A handover must not wait for a snapshot.
-            directory.LastStep =
-                settings.Config.Standby is null ? () => loop.WriteSnapshotAtStop() : null;
+            directory.WritesSnapshotAtStop = settings.Config.Standby is null;
             return null;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)

@@ -1,5 +1,4 @@
 using Tomada.Node.Chain;
-using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.PublicApi;
 using Tomada.Replication;
@@ -29,7 +28,4 @@ internal sealed record NodeSettings(
 
     /// <summary>The listener behind the public URL; null if the node has no such URL.</summary>
     public PublicPort? Port { get; set; }
-
-    /// <summary>Checks the OCPP gateway, which outlives the features.</summary>
-    public Func<IEnumerable<HealthFinding>> CheckGateway { get; set; } = () => [];
 }

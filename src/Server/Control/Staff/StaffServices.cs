@@ -1,13 +1,19 @@
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
+using Tomada.Node.Peers;
 
 namespace Tomada.Node.Control.Staff;
 
 /// <summary>Creates and owns the parts that authenticate callers and record changes.</summary>
 internal sealed class StaffServices : IAsyncDisposable
 {
+    private readonly Started<PeerNetwork>? _peers;
+
     public StaffServices(
-        string dataDirectory, NodeConfig? node, TimeProvider wall, ILogger logger)
+        string dataDirectory, NodeConfig? node, TimeProvider wall, ILogger logger,
+        Started<PeerNetwork>? peers = null)
     {
+        _peers = peers;
         StaffConfig? config = node?.Staff;
         PublicPage = node?.Page is { } page ? new Uri(page.ToString()) : null;
         Wall = wall;
@@ -29,9 +35,6 @@ internal sealed class StaffServices : IAsyncDisposable
 
     /// <summary>The explorer's URL behind the reverse proxy; null if there is none.</summary>
     public Uri? PublicPage { get; }
-
-    /// <summary>Returns false on a stale copy, whose credentials may have been revoked.</summary>
-    public Func<Task<bool>> IsCurrentAsync { get; set; } = () => Task.FromResult(true);
 
     public TimeProvider Wall { get; }
 
@@ -55,6 +58,10 @@ internal sealed class StaffServices : IAsyncDisposable
 
     /// <summary>Null if no provider is configured.</summary>
     public OidcSignIn? Oidc { get; }
+
+    /// <summary>Returns false on a stale copy, whose credentials may have been revoked.</summary>
+    public Task<bool> IsCurrentAsync() =>
+        _peers?.Current?.Fence.IsCurrentAsync() ?? Task.FromResult(true);
 
     public ValueTask DisposeAsync()
     {

@@ -1,5 +1,6 @@
 using Tomada.Charging;
 using Tomada.Node.Chain;
+using Tomada.Node.Chargers;
 using Tomada.Node.Control;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -17,6 +18,7 @@ internal sealed class BusinessFeature(
     NodeStore store,
     PeerNetwork peers,
     LedgerClient ledger,
+    EmbeddedGateway gateway,
     DailyWork daily,
     ILoggerFactory logs) : NodeFeature<BusinessServices>
 {
@@ -55,7 +57,7 @@ internal sealed class BusinessFeature(
             Health = daily.Health,
             Logs = logs,
         });
-        daily.Health.Add(settings.CheckGateway);
+        daily.Health.Add(gateway.CheckHealth);
         return services;
     }
 }

@@ -24,13 +24,13 @@ internal sealed class ControlApiFeature(
             all.GetRequiredService<NodeSettings>().DataDirectory,
             all.GetRequiredService<NodeConfig>(),
             all.GetRequiredService<TimeProvider>(),
-            all.GetRequiredService<ILoggerFactory>().CreateLogger("Tomada.Node.Staff")))
+            all.GetRequiredService<ILoggerFactory>().CreateLogger("Tomada.Node.Staff"),
+            all.GetRequiredService<Started<PeerNetwork>>()))
         .AddRoutes(MapStaff);
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
         StaffServices staff = services.GetRequiredService<StaffServices>();
-        staff.IsCurrentAsync = peers.Fence.IsCurrentAsync;
         await staff.Tokens.LoadAsync();
         checks.Add(staff.Tokens.CheckHealth);
         IPEndPoint listen = settings.Config.Control.Listen;

@@ -1,6 +1,8 @@
 using Tomada.Api;
 using Tomada.Common;
 using Tomada.Node.Backup;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;
 
@@ -11,27 +13,33 @@ internal sealed partial class DataDirectoryFeature : NodeFeature
 {
     private readonly NodeSettings _settings;
     private readonly NodeStore _store;
+    private readonly Started<ReplicationLoop> _loop;
     private readonly ILogger _logger;
 
     // The keys are loaded first, so that a directory without them gets no database.
     public DataDirectoryFeature(
-        NodeSettings settings, NodeKeys keys, NodeStore store, ILogger<NodeStore> logger)
+        NodeSettings settings, NodeKeys keys, NodeStore store, Started<ReplicationLoop> loop,
+        ILogger<NodeStore> logger)
     {
         ArgumentNullException.ThrowIfNull(keys);
-        (_settings, _store, _logger) = (settings, store, logger);
+        (_settings, _store, _loop, _logger) = (settings, store, loop, logger);
     }
 
     /// <summary>The addresses that are bound so far.</summary>
     public NodeEndpoints Endpoints { get; private set; } = new(null, null, null, null);
 
-    /// <summary>Runs after all other features have stopped, while the databases are open.</summary>
-    public Action? LastStep { get; set; }
+    /// <summary>Whether to write a snapshot after all other features have stopped.</summary>
+    public bool WritesSnapshotAtStop { get; set; }
 
+    // This feature is disposed last, while the databases are still open.
     public override ValueTask DisposeAsync()
     {
-        Action? step = LastStep;
-        LastStep = null;
-        step?.Invoke();
+        if (WritesSnapshotAtStop)
+        {
+            WritesSnapshotAtStop = false;
+            _loop.Require().WriteSnapshotAtStop();
+        }
+
         return base.DisposeAsync();
     }
 
