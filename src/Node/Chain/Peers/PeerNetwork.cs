@@ -65,8 +65,8 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         DialFailures failures = new(wall, log);
         _watch = new PeerWatch(config, _links, failures, wall);
         _discovery = new PeerDiscovery(
-            config.Advertised, Self, keys, invitation, store, _links, _multicast, _watch, wall, log,
-            _stopping.Token);
+            config.Advertised, Self, keys, invitation, store, _links, _multicast, _watch, Connect,
+            wall, log, _stopping.Token);
         PeerCalls calls = new(config.Company, _links, wall, log, _stopping.Token);
         Calls = calls;
         _runner = new LinkRunner(
@@ -79,8 +79,6 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         Tunnel = new(keys, _admissions, _runner.RunAsync);
         _connector = new PeerConnector(
             config.Company, keys, _links, _runner.RunAsync, failures, wall, _stopping.Token);
-        _discovery.Found = peer =>
-            Run($"connection to {peer.Company}", () => _connector.KeepConnectedAsync(peer));
     }
 
     /// <summary>Where the peer endpoint really listens.</summary>
@@ -260,6 +258,9 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
             AddSeed(seed);
         }
     }
+
+    private void Connect(KnownPeer peer) =>
+        Run($"connection to {peer.Company}", () => _connector.KeepConnectedAsync(peer));
 
     /// <summary>What runs until the node stops, or ends by itself.</summary>
     private void Run(string name, Func<Task> loop, Func<bool>? isIdle = null)

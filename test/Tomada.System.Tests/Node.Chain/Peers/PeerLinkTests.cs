@@ -34,7 +34,8 @@ public class PeerLinkTests
         BareFrames heartbeats = new(outgoing.Reader.AsStream());
         FakeTimeProvider wall = new();
         using CancellationTokenSource ending = new();
-        Task running = new PeerLink(null!, stream, ending, wall).RunAsync((_, _) => new(true));
+        Task running = new PeerLink(null!, stream, ending, wall)
+            .RunAsync((_, _) => new(true), () => Vitals.Starting);
 
         await incoming.Writer.WriteAsync(new byte[] { 0, 0, 4, 0 }, stop);
         for (int second = 1; second <= 60; second++)

@@ -28,6 +28,7 @@ namespace Tomada.Node.Peers.Discovery;
 /// <param name="links">Who is connected, and how the ledger knows the others.</param>
 /// <param name="multicast">The multicast socket; null if multicast is off.</param>
 /// <param name="watch">Receives other networks' announcements, and clock offsets.</param>
+/// <param name="connect">Connects to a company that was not known before.</param>
 /// <param name="wall">The wall clock.</param>
 /// <param name="log">Receives multicast and DNS errors.</param>
 /// <param name="stopping">Signals that the node is stopping.</param>
@@ -40,6 +41,7 @@ internal sealed partial class PeerDiscovery(
     PeerLinks links,
     MulticastSocket? multicast,
     PeerWatch watch,
+    Action<KnownPeer> connect,
     TimeProvider wall,
     ILogger log,
     CancellationToken stopping)
@@ -56,11 +58,6 @@ internal sealed partial class PeerDiscovery(
 
     /// <summary>Where the peer endpoint listens.</summary>
     public IPEndPoint EndPoint { get; set; } = new(IPAddress.None, 0);
-
-    /// <summary>
-    /// Called for each new company. Set it before the first announcement arrives.
-    /// </summary>
-    public Action<KnownPeer> Found { get; set; } = _ => { };
 
     /// <summary>Returns whether a member was last seen at this address.</summary>
     public bool IsMembers(IPAddress site) => _known.IsMembers(site);
@@ -279,7 +276,7 @@ internal sealed partial class PeerDiscovery(
                 PeerMetrics.DatagramRefused("full");
                 return;
             case Learnt.Company:
-                Found(peer!);
+                connect(peer!);
                 break;
             case Learnt.EndPoint:
                 break;

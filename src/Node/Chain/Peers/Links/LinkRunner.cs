@@ -83,13 +83,13 @@ internal sealed partial class LinkRunner(
                 stream.NoteMember(link.Company);
             }
 
-            link.OwnVitals = () =>
-                links.OwnVitals with { IsReceiverOutdated = links.IsOutdated(link) };
             LogConnected(log, link.Company);
             IncomingQueues.Lane lane = incoming.Open(link.Company);
             discovery.SayWhere(link);
             links.TellReachable();
-            await link.RunAsync((frame, stop) => ReceiveAsync(link, lane, frame, stop))
+            await link.RunAsync(
+                    (frame, stop) => ReceiveAsync(link, lane, frame, stop),
+                    () => links.OwnVitals with { IsReceiverOutdated = links.IsOutdated(link) })
                 .ConfigureAwait(false);
         }
         finally

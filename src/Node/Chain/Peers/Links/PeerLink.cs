@@ -34,9 +34,6 @@ internal sealed class PeerLink(
     /// <summary>What this side says to show that it is there, and what it hears so.</summary>
     public Pulse Pulse { get; } = new(wall);
 
-    /// <summary>Returns what this node's heartbeats report.</summary>
-    public Func<Vitals> OwnVitals { get; set; } = () => Vitals.Starting;
-
     private Task[] _work = [];
     private bool _isListening;
     private long _heardAt;
@@ -76,11 +73,13 @@ internal sealed class PeerLink(
     /// Carries frames both ways until either direction ends, or the other side falls silent.
     /// </summary>
     /// <param name="receive">Takes each received frame; false ends the stream.</param>
+    /// <param name="ownVitals">Returns what this node's heartbeats report.</param>
     /// <returns>When the link is dead; its stream may still be ending.</returns>
     public async Task RunAsync(
-        Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask<bool>> receive)
+        Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask<bool>> receive,
+        Func<Vitals> ownVitals)
     {
-        _work = [SendAsync(), ReceiveAsync(receive), WatchAsync()];
+        _work = [SendAsync(), ReceiveAsync(receive), WatchAsync(ownVitals)];
         await Task.WhenAny(_work).ConfigureAwait(false);
 
         // A write fails on the thread that queued it, which must not be left with the cleaning up.
@@ -147,7 +146,7 @@ internal sealed class PeerLink(
     /// Ends when the other side has been silent for too long while this one listened. Two looks: a
     /// node that was frozen hears first what has come meanwhile.
     /// </summary>
-    private async Task WatchAsync()
+    private async Task WatchAsync(Func<Vitals> ownVitals)
     {
         using PeriodicTimer timer = new(PeerLimits.AlivePeriod, wall);
         int silent = 0;
@@ -155,7 +154,7 @@ internal sealed class PeerLink(
         while (silent < 2)
         {
             await timer.WaitForNextTickAsync(ending.Token).ConfigureAwait(false);
-            Queue.Enqueue(Pulse.Beat(OwnVitals()));
+            Queue.Enqueue(Pulse.Beat(ownVitals()));
             if (stream.Progress != progress)
             {
                 // On a slow link, one frame can take longer than the limit on silence.
