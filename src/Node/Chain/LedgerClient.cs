@@ -56,6 +56,8 @@ public sealed class LedgerClient
     private readonly SignMessage _sign;
     private readonly ChannelWriter<OwnInput> _inputs;
     private readonly TimeProvider _wall;
+    private readonly Func<bool>? _isHalted;
+    private readonly Func<LedgerState, string?>? _whyPaused;
     private readonly Lock _signing = new();
     private readonly RecentBlocks _recent = new();
     private readonly StrongBox<int> _reservations = new();
@@ -74,8 +76,11 @@ public sealed class LedgerClient
         ChannelWriter<OwnInput> inputs,
         TimeProvider wall,
         LedgerState state,
-        long lastNumber)
+        long lastNumber,
+        Func<bool>? isHalted = null,
+        Func<LedgerState, string?>? whyPaused = null)
     {
+        (_isHalted, _whyPaused) = (isHalted, whyPaused);
         Self = self;
         _sign = sign;
         _inputs = inputs;
@@ -111,7 +116,7 @@ public sealed class LedgerClient
         ? from : null;
 
     /// <summary>Whether the node has stopped at a decided block that it cannot repeat.</summary>
-    internal Func<bool> IsHalted { get; set; } = () => false;
+    internal bool IsHalted => _isHalted?.Invoke() ?? false;
 
     /// <inheritdoc cref="RestrictionRecord"/>
     internal long RestrictedAt
@@ -138,11 +143,8 @@ public sealed class LedgerClient
     internal bool IsRestricted => IsLockedOut || (State is var state
         && (state.Rules.RestrictedAudit == true || state.Height < RestrictedAt));
 
-    /// <summary>Returns the codes of the failed health checks that stop the ledger here.</summary>
-    internal Func<string[]> ListOutages { get; set; } = () => [];
-
     /// <summary>Why the node accepts no transactions until its operator acts, or null.</summary>
-    internal Func<string?> WhyPaused { get; set; } = () => null;
+    internal string? WhyPaused => _whyPaused?.Invoke(State);
 
     /// <summary>Why a transaction contradicts what the company signed elsewhere, or null.</summary>
     internal Func<Body, string?> FindConflict { get; set; } = _ => null;
@@ -253,7 +255,7 @@ public sealed class LedgerClient
         Body body, TimeSpan patience, bool mayWait, Action<TransactionId>? beforeQueued,
         CancellationToken stop)
     {
-        if (WhyPaused() is { } why)
+        if (WhyPaused is { } why)
         {
             return new TransactionResult(default, TransactionEnd.Busy, null, 0, -1, why);
         }

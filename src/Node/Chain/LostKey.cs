@@ -110,7 +110,7 @@ internal sealed partial class LostKey
     }
 
     /// <summary>Explains why the node does not vote; empty if its voting key is usable.</summary>
-    public string WhyNotVoting(LedgerClient desk) => desk.WhyPaused() is { } paused ? paused
+    public string WhyNotVoting(LedgerClient desk) => desk.WhyPaused is { } paused ? paused
         : _willRetire || IsNamed(desk)
             ? "the database lacks votes that this node signed; it will vote again when the ledger "
                 + "has accepted a new voting key"
@@ -130,7 +130,7 @@ internal sealed partial class LostKey
         {
             // A restored directory can be older than the key on the ledger.
             unknown = IsUnknown(desk) && desk.State.Height >= networkHeight() ? unknown + 1 : 0;
-            if ((IsNamed(desk) || unknown >= UnknownLooks) && desk.WhyPaused() is null)
+            if ((IsNamed(desk) || unknown >= UnknownLooks) && desk.WhyPaused is null)
             {
                 RotateKey body = new(
                     _keys.Prepare(KeyKind.Voting, desk.State.Network, desk.Self, wall));

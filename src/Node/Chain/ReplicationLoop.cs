@@ -82,9 +82,7 @@ public sealed partial class ReplicationLoop
         _logger = logger;
         _inputs = inputs;
         Desk = desk;
-        desk.WhyPaused = recovery.WhyPaused;
         desk.Archive = new ArchiveReader(store.History);
-        desk.IsHalted = () => replicator.Halt is not null;
         Evidence = new EvidenceStore(store, wall);
         (LostKey, Recovery, Log, Outlooks) = (lostKey, recovery, log, outlooks);
         _writer = new OutputWriter(store, desk, lostKey, recovery.Store, Evidence, logger);
@@ -181,8 +179,9 @@ public sealed partial class ReplicationLoop
         }
 
         LedgerClient desk = new(
-            self, keys.SignIdentity, inputs.Writer, wall, replicator.State, WaitingRows.LastNumber(
-                replicator, store, self));
+            self, keys.SignIdentity, inputs.Writer, wall, replicator.State,
+            WaitingRows.LastNumber(replicator, store, self), () => replicator.Halt is not null,
+            state => NetworkRecovery.WhyPaused(recovery, peers, state));
         return new ReplicationLoop(
             replicator, store, peers, wall, logger, metrics, desk, inputs, snapshots, start,
             lostKey,

@@ -100,7 +100,7 @@ internal sealed class RestoreEndpoints(
             [.. holds.Devices.Select(NameOf)],
             holds.IsHeld(HoldKind.Cards), await StaffRestore.UnconfirmedAsync(staff.Database),
             IsCaughtUp: false, [], [], [.. holds.Files],
-            IsPaused: replication.Current?.Recovery.WhyPaused() is not null));
+            IsPaused: replication.Current?.Desk.WhyPaused is not null));
         if (devices.Current?.Registry is not { } registry)
         {
             return answer;

@@ -12,7 +12,7 @@ internal static class VotingStatus
     public static string WhyNotVoting(this ReplicationLoop loop) => loop.Desk switch
     {
         { State.Edition: { IsKnown: false } later } => LaterEditionException.Explain(later),
-        var ledger when ledger.IsHalted() => RuleFault.HaltedText,
+        { IsHalted: true } => RuleFault.HaltedText,
         var ledger => loop.LostKey.WhyNotVoting(ledger),
     };
 

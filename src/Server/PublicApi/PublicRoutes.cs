@@ -85,7 +85,7 @@ internal sealed class PublicRoutes(
 
     private void MapNetwork(ApiRoutes routes)
     {
-        NetworkEndpoints network = new(desk, chronicle, log, follow.Follower);
+        NetworkEndpoints network = new(desk, chronicle, log, follow.Side);
         routes.Json(
             Open("/v1/network", "getNetwork", "Get the network and its fault tolerance."),
             network.Network);

@@ -50,11 +50,10 @@ internal sealed class FollowedChain
         _start = new ChainStart(_replicator, store, peers, logger);
         _snapshots.Restore(_replicator, _start);
         Client = new LedgerClient(
-            default, noKey, Channel.CreateBounded<OwnInput>(1).Writer, wall, _replicator.State, 0)
+            default, noKey, Channel.CreateBounded<OwnInput>(1).Writer, wall, _replicator.State, 0,
+            () => Halt is not null, _ => "this node is a follower and cannot submit transactions")
         {
-            WhyPaused = () => "this node is a follower and cannot submit transactions",
             Archive = new ArchiveReader(store.History),
-            IsHalted = () => Halt is not null,
             RestrictedAt = RestrictionRecord.Read(store),
         };
         Log = new PublicLog(Client, null, store, peers, wall, logger);

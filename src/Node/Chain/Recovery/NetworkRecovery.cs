@@ -36,8 +36,10 @@ internal sealed class NetworkRecovery(
     private bool IsBehind => ClaimedHeight > ledger.State.Height;
 
     /// <summary>Returns why the node accepts no transaction; null if it does.</summary>
-    public string? WhyPaused() => !store.IsPaused(ledger.State) ? null
-        : IsBehind ? "this node was restored from a backup and is fetching the later blocks"
+    public static string? WhyPaused(RecoveryStore store, IPeerChannel peers, LedgerState state) =>
+        !store.IsPaused(state) ? null
+        : peers.Heights.Highest > state.Height
+            ? "this node was restored from a backup and is fetching the later blocks"
         : "this node was restored from a backup and is the only member, so it may lack decided "
             + "blocks; run 'tomada network recover'";
 

@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Chargers;
+using Tomada.Node.Common;
 using Tomada.Node.Control;
 using Tomada.Node.Evses;
 using Tomada.Node.Handlers;
@@ -15,6 +16,7 @@ internal sealed class EvseMonitorFeature(
     ReplicationLoop loop,
     DeviceHandlers devices,
     CardService cards,
+    HealthMonitor health,
     TimeProvider clock,
     DailyWork daily) : NodeFeature<EvseMonitor>
 {
@@ -42,5 +44,5 @@ internal sealed class EvseMonitorFeature(
 
     // In a busy network, another member is often one block ahead.
     private bool IsCurrent() =>
-        ledger.ListOutages() is [] && loop.NetworkHeight <= ledger.State.Height + 1;
+        health.ListOutages() is [] && loop.NetworkHeight <= ledger.State.Height + 1;
 }

@@ -14,7 +14,6 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed class LedgerHealthFeature(
     HealthSources health,
     DailyWork daily,
-    HealthMonitor monitor,
     DiskWatch disk,
     ChainWatch chain,
     PeerNetwork peers,
@@ -36,7 +35,6 @@ internal sealed class LedgerHealthFeature(
             client.State, client.Self, ListNotAhead(), network.Upgrade(client)));
         daily.Health.Add(() => RulesWatch.Check(client.State));
         health.Add(loop.CheckRules);
-        client.ListOutages = monitor.ListOutages;
         return Task.CompletedTask;
     }
 
@@ -54,7 +52,7 @@ internal sealed class LedgerHealthFeature(
             NetworkHeight = loop.NetworkHeight,
             ClaimedHeight = loop.Recovery.ClaimedHeight,
             HasWork = loop.HasWork,
-            IsHalted = client.IsHalted() || !state.Edition.IsKnown,
+            IsHalted = client.IsHalted || !state.Edition.IsKnown,
             IsCandidate = !state.Members.ContainsKey(client.Self) && state.Proposals.Values.Any(
                 each => each.Change.Joining?.Member.Company == client.Self),
             IsDiskHung = disk.IsHung,

@@ -26,6 +26,7 @@ internal sealed class PublicApiFeature(
     NodeStore store,
     NodeMetrics metrics,
     HealthSources health,
+    HealthMonitor monitor,
     HealthReport report,
     PeerNetwork peers,
     ReplicationLoop loop,
@@ -69,6 +70,7 @@ internal sealed class PublicApiFeature(
                 NetworkHeight = () => loop.NetworkHeight,
                 Plan = planner.Plan,
                 ListNotActive = report.Probes.ListNotActive,
+                ListOutages = monitor.ListOutages,
             },
             port: settings.Port,
             stop: cancellationToken);

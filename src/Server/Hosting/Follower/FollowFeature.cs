@@ -29,6 +29,10 @@ internal sealed class FollowFeature(
 
     public LedgerClient Client => Chain.Client;
 
+    /// <summary>Returns the codes of the failed health checks that make the data old.</summary>
+    public string[] ListOutages() =>
+        Loop.IsCurrent ? monitor.ListOutages() : [HealthCodes.FollowerBehind];
+
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
         RecoveryStore.Accept(store, options.AcceptedBreaks);
@@ -45,8 +49,6 @@ internal sealed class FollowFeature(
         Loop = new FollowLoop(Chain, sources, lockout, metrics, clock, logger);
         // Only the public log reads every block from memory.
         Client.ExpectFollowers(1);
-        Client.ListOutages = () =>
-            Loop.IsCurrent ? monitor.ListOutages() : [HealthCodes.FollowerBehind];
         health.Add(Loop.CheckHealth);
         health.Add(tasks.Check);
         tasks.Add(Worker.Loop("following", FollowAsync, () => Loop.IsIdle));

@@ -50,6 +50,7 @@ internal sealed partial class FollowerApiFeature(
                     Forecasts = outlooks.Recent,
                     Plan = planner.Plan,
                     ListNotActive = telemetry.Probes.ListNotActive,
+                    ListOutages = follow.ListOutages,
                     Follower = follow.Loop.Describe,
                     ListenSetting = options.IsCompanyDirectory ? null : "--listen",
                 },

@@ -24,7 +24,7 @@ internal sealed class FollowerTelemetryFeature(
 
     /// <summary>Returns why the follower does not serve current data; empty if it does.</summary>
     public string[] ListNotReady() =>
-        phase.HasStarted ? follow.Client.ListOutages() : [HealthProbes.Starting];
+        phase.HasStarted ? follow.ListOutages() : [HealthProbes.Starting];
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {

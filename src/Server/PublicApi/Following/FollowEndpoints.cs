@@ -36,6 +36,9 @@ public sealed record FollowSide
     /// <summary>Returns why this is not the node that serves the company.</summary>
     internal Func<string[]> ListNotActive { get; init; } = () => [];
 
+    /// <summary>Returns the codes of the failed health checks that stop the ledger here.</summary>
+    internal Func<string[]> ListOutages { get; init; } = () => [];
+
     /// <summary>Describes this node if it is a follower; null on a member.</summary>
     internal Func<FollowerAnswer>? Follower { get; init; }
 }
@@ -59,8 +62,7 @@ internal sealed class FollowEndpoints(
     private readonly AddressShares _snapshots =
         new(FollowLimits.SnapshotResponsesMax, FollowLimits.SnapshotResponsesPerAddressMax);
 
-    /// <inheritdoc cref="FollowSide.Follower"/>
-    public Func<FollowerAnswer>? Follower => side.Follower;
+    public FollowSide Side => side;
 
     public void Map(ApiRoutes routes)
     {
@@ -140,7 +142,7 @@ internal sealed class FollowEndpoints(
         using IDisposable share = _blocks.Take(context, "block downloads");
         // Read the state last, so that it is at least as new as the lag and the checkpoint.
         long? lagMs = side.Follower is { } follower ? follower().LagMs
-            : ledger.IsHalted() || ledger.ListOutages().Length > 0
+            : ledger.IsHalted || side.ListOutages().Length > 0
                 || side.NetworkHeight() - ledger.State.Height > ReplicationLimits.FarBehindMin
                 ? null
                 : 0;

@@ -3,6 +3,7 @@ using Tomada.Api.Public;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.PublicApi.Following;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.PublicApi.Proofs;
 
@@ -10,10 +11,12 @@ namespace Tomada.Node.PublicApi.Network;
 
 /// <summary>The network as a whole.</summary>
 internal sealed class NetworkEndpoints(
-    LedgerClient desk, PublicHistory chronicle, LogEndpoints log, Func<FollowerAnswer>? follower)
+    LedgerClient desk, PublicHistory chronicle, LogEndpoints log, FollowSide side)
 {
     private const string OpenApiResource = "Tomada.Node.PublicApi.openapi.json";
     private const int ProtocolVersion = 1;
+
+    private bool IsMember => side.Follower is null;
 
     public Answer<NetworkAnswer> Network(HttpContext context)
     {
@@ -32,13 +35,13 @@ internal sealed class NetworkEndpoints(
             Quorum.CrashesSurvived(n),
             Quorum.LiarsToFork(n),
             new(desk.Now(), state.Clock.Factor, state.Simulated),
-            follower is null ? desk.Self : FollowerAnswer.Self,
+            IsMember ? desk.Self : FollowerAnswer.Self,
             log.Newest is { } note ? Encoding.UTF8.GetString(note) : null,
             chronicle.KeptHeight,
             Recoveries(state) is [_, ..] recoveries ? recoveries : null,
             desk.IsRestricted ? true : null,
             ReaderGuard.ReaderOf(context, desk),
-            follower?.Invoke());
+            side.Follower?.Invoke());
     }
 
     private static RecoveryAnswer[] Recoveries(LedgerState state) =>
@@ -60,7 +63,7 @@ internal sealed class NetworkEndpoints(
     /// </summary>
     public async Task<Answer<StatusAnswer>> ReadinessAsync(HttpContext context)
     {
-        if (desk.IsHalted())
+        if (desk.IsHalted)
         {
             throw new ApiProblemException(
                 StatusCodes.Status503ServiceUnavailable,
@@ -70,12 +73,12 @@ internal sealed class NetworkEndpoints(
         }
 
         // Only the codes are public, because the messages describe the company's machine.
-        if (desk.ListOutages() is [_, ..] codes)
+        if (side.ListOutages() is [_, ..] codes)
         {
             throw new ApiProblemException(
                 StatusCodes.Status503ServiceUnavailable,
                 "unhealthy",
-                (follower is null ? "The node cannot record transactions" : "The follower lags")
+                (IsMember ? "The node cannot record transactions" : "The follower lags")
                     + ", and its data may be old. Failed health checks: "
                     + $"{string.Join(", ", codes)}.");
         }

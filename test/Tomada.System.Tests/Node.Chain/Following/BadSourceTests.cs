@@ -70,7 +70,7 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
         await Eventually.UntilAsync(() => follower.Feature.Loop.LagMs is not null);
 
         Assert.InRange(follower.Feature.Loop.LagMs!.Value, 60_000, int.MaxValue);
-        Assert.Equal([HealthCodes.FollowerBehind], follower.Feature.Client.ListOutages());
+        Assert.Equal([HealthCodes.FollowerBehind], follower.Feature.ListOutages());
         Assert.Contains(
             follower.Feature.Loop.CheckHealth(), each => each.Code == HealthCodes.FollowerBehind);
     }
