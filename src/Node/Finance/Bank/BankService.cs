@@ -14,31 +14,32 @@ using Tomada.Settlement.Banks.Matching;
 
 namespace Tomada.Node.Bank;
 
+/// <summary>What eMSPs outside the network owe, which bank entries can pay too.</summary>
+internal interface IOutsidePayments
+{
+    Task<Dictionary<PaymentId, OwnPayment>> ListPaymentsAsync(CancellationToken ct);
+
+    /// <summary>Takes what the saved journal shows, before the next request runs.</summary>
+    Task RecordAsync(IEnumerable<PaymentMatch> matches);
+}
+
 /// <summary>
 /// Runs requests on the bank journal, one at a time. An import therefore cannot change the evidence
 /// between the decision to confirm a payment and the confirmation.
 /// </summary>
 internal sealed class BankService(
-    LedgerClient client, HistoryReader histories, NodeStore store, AdjustmentAccounts adjustments)
+    LedgerClient client, HistoryReader histories, NodeStore store, AdjustmentAccounts adjustments,
+    Started<IOutsidePayments> outside)
 {
     // Holds one item while a request runs.
     private readonly Channel<bool> _running = Channel.CreateBounded<bool>(1);
+    private TaskCompletionSource _saved = NewSignal();
 
     public string DataDirectory => store.DataDirectory;
 
-    /// <summary>Is called after a request that may have changed the journal.</summary>
-    public Action? Saved { get; set; }
-
-    /// <summary>Lists the payments of eMSPs outside the network.</summary>
-    public Func<CancellationToken, Task<Dictionary<PaymentId, OwnPayment>>>? ListOutside
-    {
-        get;
-        set;
-    }
-
-    /// <summary>Gets what the saved journal shows about those, before the next request runs.
+    /// <summary>Completes when the journal may have changed. Get it before reading the journal.
     /// </summary>
-    public Func<IEnumerable<PaymentMatch>, Task>? RecordOutside { get; set; }
+    public Task Saved => Volatile.Read(ref _saved).Task;
 
     public Task<T> RunAsync<T>(Func<BankSession, T> work, CancellationToken stop) =>
         RunAsync(session => Task.FromResult(work(session)), saves: true, stop);
@@ -54,7 +55,7 @@ internal sealed class BankService(
         try
         {
             // A request that began before the partners were listed knows nothing about them.
-            var record = RecordOutside ?? (_ => Task.CompletedTask);
+            IOutsidePayments? partners = outside.Current;
             BankLedger ledger = await ReadLedgerAsync(stop);
             return await Task.Run(
                 async () =>
@@ -65,8 +66,12 @@ internal sealed class BankService(
                     if (saves)
                     {
                         journal.Save();
-                        Saved?.Invoke();
-                        await record(ledger.Outside.Count == 0 ? [] : session.Match().Payments);
+                        Interlocked.Exchange(ref _saved, NewSignal()).SetResult();
+                        if (partners is not null)
+                        {
+                            await partners.RecordAsync(
+                                ledger.Outside.Count == 0 ? [] : session.Match().Payments);
+                        }
                     }
 
                     return result;
@@ -127,6 +132,9 @@ internal sealed class BankService(
         return result.IsApplied ? null : RejectionText.Of(result, isPortuguese) ?? result.Explain();
     }
 
+    private static TaskCompletionSource NewSignal() =>
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     private ControlProblemException Unavailable(Exception failure)
     {
         string name = BankJournal.Spec.FileName;
@@ -169,7 +177,7 @@ internal sealed class BankService(
             state.Periods.Values.Where(each => each.State == PeriodState.Closed),
             number => number < open ? history.Period(number) : null)
         {
-            Outside = ListOutside is { } list ? await list(stop) : [],
+            Outside = outside.Current is { } partners ? await partners.ListPaymentsAsync(stop) : [],
             Rebates =
             [
                 .. all.Where(each => each.IsKnownToBank)

@@ -25,15 +25,11 @@ internal sealed class PayerDuties(
     private volatile Owed[] _owed = [];
     private volatile Dictionary<Owed, PaymentHold?> _holds = [];
 
-    public Worker CreateWorker()
+    public Worker CreateWorker() => new("held payments", ReadJournalAsync)
     {
-        bank.Saved += _wakeup.Set;
-        return new("held payments", ReadJournalAsync)
-        {
-            Wakeup = _wakeup,
-            Retry = new Backoff(AgreementLimits.RetryMin, AgreementLimits.RetryMax),
-        };
-    }
+        Wakeup = _wakeup,
+        Retry = new Backoff(AgreementLimits.RetryMin, AgreementLimits.RetryMax),
+    };
 
     public IEnumerable<HealthFinding> Check()
     {
@@ -57,6 +53,7 @@ internal sealed class PayerDuties(
 
     internal async Task<Due> ReadJournalAsync(CancellationToken stop)
     {
+        Task saved = bank.Saved;
         Owed[] owed = _owed;
         _holds = owed.Length == 0 ? [] : await bank.RunAsync(
             session =>
@@ -69,7 +66,7 @@ internal sealed class PayerDuties(
             },
             saves: false,
             stop);
-        return Due.WhenWoken;
+        return Due.When(saved);
     }
 
     private static HealthFinding? Describe(Owed owed, PaymentHold? hold, Timestamp now)

@@ -26,7 +26,7 @@ internal delegate (string Session, string? Cdr) FindPartnerIds(
 /// </summary>
 internal sealed class OutsideAccounts(
     LedgerClient ledger, EmspService emsp, DriverBills bills, BankService bank,
-    FindPartnerIds findIds)
+    FindPartnerIds findIds) : IOutsidePayments
 {
     private const string Page = "finance/partners";
 

@@ -54,6 +54,7 @@ internal static class FinanceFeature
     /// </summary>
     public static IServiceCollection RegisterOutside(IServiceCollection services) => services
         .AddStarted(StartOutside)
+        .AddStarted<IOutsidePayments>(all => all.GetRequiredService<OutsideAccounts>())
         .AddRoutes<OutsideEndpoints>(OutsideEndpoints.Map)
         .AddStarted(StartInvoiceWatch);
 
@@ -67,9 +68,6 @@ internal static class FinanceFeature
                 db, line.Sale.Leg, line.Sale.Sum.Total, closedAt.UnixMs,
                 line.Corrects is not null)));
         OutsideAccounts accounts = ActivatorUtilities.CreateInstance<OutsideAccounts>(node, ids);
-        BankService bank = node.GetRequiredService<BankService>();
-        bank.ListOutside = accounts.ListPaymentsAsync;
-        bank.RecordOutside = accounts.RecordAsync;
         TimeSpan period = HealthLimits.InvoicesPeriod;
         Supervisor tasks = node.GetRequiredService<DailyWork>().Tasks;
         Worker debts =

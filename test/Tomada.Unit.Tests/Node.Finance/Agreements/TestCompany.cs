@@ -40,7 +40,7 @@ internal sealed class TestCompany : IAsyncDisposable
         LocalCalls calls = new(self, Clock, NullLogger.Instance, Stop);
         Store = new(_database, HandlerLedger.Of(ledger), SignAsSelf);
         Accounts = new(Store, ledger);
-        Bank = new(ledger, histories, _database, Accounts);
+        Bank = new(ledger, histories, _database, Accounts, outside: new());
         _issuer = new(Store, new(Store, HandlerLedger.Of(ledger), calls), _database);
         _duties = new(Store, Accounts, new(Store, ledger, histories, null!, _database), ledger);
         _payerDuties = new(Bank, Accounts, ledger);
