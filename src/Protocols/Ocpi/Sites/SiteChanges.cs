@@ -1,7 +1,9 @@
+using Tomada.Charging;
 using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Roaming.Cpo.Reservations;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Sites;
@@ -91,9 +93,11 @@ internal sealed class SiteChanges(SitePlan plan, OcpiConnection connection, Faul
                 continue;
             }
 
+            bool isDown = evse.Availability != Availability.Available
+                && (FaultTimer.Classify(row.Status.ToStation(), Capabilities.Backend)
+                    ?? evse.Availability == Availability.OutOfOrder);
             Availability wanted =
-                faults.IsFaulted(row, evse.Availability) || !plan.Evses.ContainsKey(id)
-                    || _failure is not null
+                faults.IsFaulted(id, isDown) || !plan.Evses.ContainsKey(id) || _failure is not null
                     ? Availability.OutOfOrder
                     : Availability.Available;
             if (wanted != evse.Availability

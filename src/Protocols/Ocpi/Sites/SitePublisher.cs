@@ -1,10 +1,13 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
+using Tomada.DeviceApi;
 using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Roaming.Cpo.Reservations;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Sites;
@@ -28,7 +31,12 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
     private readonly SortedSet<(DateTimeOffset At, LocationId Location)> _schedule = [];
     private (Edition, ClockAnchor)? _rules;
 
-    public FaultWatch Faults { get; } = new(evses, context.Clock);
+    public FaultWatch Faults { get; } = new(
+        Capabilities.Backend,
+        id => evses.StatusOf(id) is var each && each.Exists()
+            ? each.ToStation()
+            : EvseStatus.Unknown,
+        context.Clock);
 
     private HandlerLedger Ledger => context.Ledger;
 

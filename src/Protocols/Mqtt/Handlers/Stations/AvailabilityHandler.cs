@@ -2,6 +2,7 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Roaming.Cpo.Reservations;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Stations;
@@ -14,8 +15,8 @@ internal sealed class AvailabilityHandler(
     HandlerLedger ledger, Submitter submitter, DueEvses due,
     Func<EvseId, EvseStatus> shown, TimeProvider wall)
 {
-    private readonly SortedDictionary<EvseId, (FaultTimer Timer, int Changes)> _timers = [];
-    private readonly long _startedAt = wall.GetTimestamp();
+    private readonly FaultWatch _faults = new(Capabilities.Station, shown, wall);
+    private long _changes;
 
     /// <summary>Checks the EVSEs that are due in this tick.</summary>
     public void Work(CancellationToken ct)
@@ -23,36 +24,23 @@ internal sealed class AvailabilityHandler(
         LedgerState state = ledger.State();
         foreach (EvseId id in due.Now)
         {
-            if (FaultTimer.Classify(shown(id), Capabilities.Station) is { } isFault
-                && state.Evses.TryGetValue(id, out Evse? evse)
-                && evse.AvailableUntil > ledger.Now())
+            bool? isPublished = state.Evses.GetValueOrDefault(id)
+                is { Availability: not Availability.Inoperative } evse
+                && evse.AvailableUntil > ledger.Now()
+                    ? evse.Availability == Availability.OutOfOrder
+                    : null;
+            if (_faults.Compare(id, isPublished))
             {
-                Look(id, evse, isFault, ct);
+                due.Keep(id);
             }
         }
-    }
 
-    private void Look(EvseId id, Evse evse, bool isFault, CancellationToken ct)
-    {
-        TimeSpan now = wall.GetElapsedTime(_startedAt);
-        (FaultTimer timer, int changes) = _timers.GetValueOrDefault(id);
-        timer = timer.See(isFault, Capabilities.Station, now);
-        bool isPublished = evse.Availability == Availability.OutOfOrder;
-        TimeSpan? dueAt = evse.Availability == Availability.Inoperative
-            ? null
-            : timer.FindDueTime(isPublished, Capabilities.Station);
-        if (dueAt is not null)
+        foreach (EvseId id in _faults.TakeDue())
         {
-            due.Keep(id);
-        }
-
-        bool isDue = dueAt <= now;
-        _timers[id] = isDue ? (timer with { PublishedAt = now }, changes + 1) : (timer, changes);
-        if (isDue)
-        {
+            (Evse evse, bool isFault) = (state.Evses[id], _faults.IsFaulted(id));
             Availability to = isFault ? Availability.OutOfOrder : Availability.Available;
             submitter.Submit(
-                $"availability {id} {changes}",
+                $"availability {id} {_changes++}",
                 new SetEvseAvailability(id, to, evse.AvailableUntil, evse.Reservable), ct);
         }
     }
