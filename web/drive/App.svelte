@@ -44,7 +44,8 @@
   });
 
   // The check cancels a reservation that an ad hoc session has used, whichever page is open.
-  watchCheck(() => journeys.find((each) => hasUsedReservation(each, driver.now($wallMs))));
+  watchCheck(
+    () => journeys.find((each) => hasUsedReservation(each, driver.now($wallMs))), { preview: false });
 
   const pages = [
     'map', 'location', 'charge', 'scan', 'plan', 'activity', 'receipts', 'account',

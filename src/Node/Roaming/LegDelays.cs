@@ -66,6 +66,9 @@ internal sealed class LegDelays
         calls.Handle(DelayCall.Call, (emsp, call, _) => ReceiveAsync(emsp, call));
     }
 
+    /// <summary>Raised when a new block shows that an own driver has lost a leg.</summary>
+    public event Action<LegId, LedgerState>? Lost;
+
     public Timestamp? Find(LegId id) => _arrivals.TryGetValue(id, out Timestamp at) ? at : null;
 
     /// <summary>Returns whether a CPO has freed the EVSE of a driver who was still expected.
@@ -88,18 +91,21 @@ internal sealed class LegDelays
     }
 
     /// <summary>Takes up a state whose blocks were not seen. Returns the lost legs.</summary>
-    public List<LegId> Start(LedgerState state) => [.. _arrivals.Keys.Where(x => Check(state, x))];
+    public List<LegId> Start(LedgerState state) => [.. _arrivals.Keys.Where(
+        id => Check(_ledger.Archive.TryInclude(state, id.Trip) ?? state, id))];
 
-    /// <summary>Takes the effects of each block in order. Returns a leg that is now lost.</summary>
-    public LegId? On(Effect effect, LedgerState after)
+    /// <summary>Takes the effects of each block in order.</summary>
+    public void On(Effect effect, LedgerState after)
     {
         // Once the CPO has freed a canceled leg, only this effect shows that the driver gave it up.
         if (effect is LegGivenUp { Leg: var canceled } && _arrivals.ContainsKey(canceled))
         {
             Forget([canceled]);
         }
-
-        return effect is LegEnded { Leg: var id } && Check(after, id) ? id : null;
+        else if (effect is LegEnded { Leg: var id } && Check(after, id))
+        {
+            Lost?.Invoke(id, after);
+        }
     }
 
     public Worker CreateWorker() => new("reported delays", StepAsync) { Wakeup = _wakeup };
@@ -145,7 +151,12 @@ internal sealed class LegDelays
 
     private async Task SendAsync(DelayCall call, CancellationToken ct)
     {
-        Leg? leg = _ledger.StateWith(call.Leg).FindLeg(call.Leg);
+        if (_ledger.Archive.TryInclude(_ledger.State(), call.Leg.Trip) is not { } state)
+        {
+            return;
+        }
+
+        Leg? leg = state.FindLeg(call.Leg);
         bool isOwed = leg is not null && leg.Owner != _ledger.Self
             && (call.IsLost || _ledger.Now() < leg.Request.Window.Until);
         if (!isOwed || await _calls.CallAsync(
@@ -157,7 +168,8 @@ internal sealed class LegDelays
 
     private async Task<OrderResult> ReceiveAsync(CompanyId emsp, DelayCall call)
     {
-        (LedgerState state, LegId id) = (_ledger.StateWith(call.Leg), call.Leg);
+        LegId id = call.Leg;
+        LedgerState state = _ledger.Archive.TryInclude(_ledger.State(), id.Trip) ?? _ledger.State();
         OrderResult later = OrderResult.Rejected(ReplyCode.Busy, $"{id} is not known yet");
         if (state.FindLeg(id) is not { } leg || leg.Owner != _ledger.Self
             || state.Trips[id.Trip].Home != emsp

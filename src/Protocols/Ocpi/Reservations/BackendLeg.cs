@@ -57,6 +57,8 @@ internal sealed class BackendLeg(
 
     public EvseReport Observe(LegId id, Leg leg)
     {
+        // The leg may have been moved since its locks were read.
+        _lock.Select(leg.Request.Evse);
         BreakReason? lockTrouble = _lock.Reservation?.Rejection switch
         {
             EvseLocks.Inoperative => BreakReason.Inoperative,

@@ -37,6 +37,12 @@ internal sealed class LegLock(OcpiContext context, EvseLocks locks, LegId id)
         }
 
         _all = locks.Of(id);
+        Select(evse);
+    }
+
+    /// <summary>Sets the leg's present EVSE.</summary>
+    public void Select(EvseId? evse)
+    {
         Booking = _all.Find(each => each.Evse == evse && each.IsBooking);
         Reservation = _all.Find(each => each.Evse == evse && !each.IsBooking);
     }

@@ -57,8 +57,13 @@ internal sealed class LegWatches
             lock (_gate)
             {
                 _watches[id] = value;
-                if (_ledger.State().FindLeg(id) is { State: LegState.Confirmed } leg
-                    && value.DiffersFrom(StoredOf(id), leg))
+                LedgerState state = _ledger.State();
+
+                // A backend's leg is stored before its window too, because a fee needs a watch.
+                if (state.FindLeg(id) is { State: LegState.Confirmed } leg
+                    && (value.DiffersFrom(StoredOf(id), leg)
+                        || (!_stored.ContainsKey(id) && StartOf(leg) == default
+                            && NoShowPolicy.HasFee(state, state.Trips[id.Trip], leg))))
                 {
                     _unsaved.Add(id);
                     _wakeup.Set();

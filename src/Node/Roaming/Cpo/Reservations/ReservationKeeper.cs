@@ -57,14 +57,11 @@ internal sealed class ReservationKeeper(
         EvseReport report = evses.Observe(id, leg);
         Timestamp now = new(Math.Max(ledger.Now().UnixMs, state.Time.UnixMs));
         bool isNear = now >= LegReports.StartWindow(state.Rules, leg).From;
-        if (isNear)
-        {
-            watches[id] = watches[id].WithSessions(state, leg, holders.Of(id)).See(
-                state.Trips[id.Trip], leg,
-                ReservationPolicy.FindTrouble(state, leg, report.Seen, evses.Can, now),
-                report.HasTried, now, state.Clock.Factor);
-        }
-
+        LegWatch watch = watches[id];
+        watches[id] = !isNear ? watch : watch.WithSessions(state, leg, holders.Of(id)).See(
+            state.Trips[id.Trip], leg,
+            ReservationPolicy.FindTrouble(state, leg, report.Seen, evses.Can, now),
+            report.HasTried, now, state.Clock.Factor);
         if (isWaiting || leg.State == LegState.Charging)
         {
             return isWaiting;

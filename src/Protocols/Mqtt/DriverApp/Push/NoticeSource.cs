@@ -31,6 +31,9 @@ internal sealed class NoticeSource(
         }
     }
 
+    public void TakeLost(LegId leg, LedgerState state) => SendStop(
+        state, leg, (driver, place) => Notice.LostStop(driver, $"{leg.Trip}", $"{leg}", place));
+
     public void Take(Effect effect, LedgerState state)
     {
         switch (effect)
@@ -52,8 +55,7 @@ internal sealed class NoticeSource(
                     Notice.Served(driver, $"{trip}", place));
                 break;
             case LegBroken { Broken: { Reason: not BreakReason.NotUsed, Leg: var leg } }:
-                SendStop(state, leg, (driver, place) =>
-                    Notice.LostStop(driver, $"{leg.Trip}", $"{leg}", place));
+                TakeLost(leg, state);
                 break;
             case LegMoved { Leg: var leg, To: var evse }:
                 SendStop(state, leg, (driver, place) => Notice.Moved(

@@ -30,13 +30,14 @@ internal sealed class BrokenLegNotices(
 
     public void On(Effect effect, LedgerState after)
     {
+        delays.On(effect, after);
         if (effect is LegBroken { Broken: var broken })
         {
             Add(broken);
         }
-        else if (delays.On(effect, after) is { } lost)
+        else if (effect is LegEnded { Leg: var id } && delays.IsLost(id))
         {
-            Add(lost);
+            Add(id);
         }
     }
 

@@ -45,12 +45,20 @@ internal sealed class ReportedDelay(
     {
         bool isReport = request.Preview != true && request.Stops.All(each => each.Instead is null)
             && (request.EndedAt is not null || request.Stops.Any(each => each.Arrival is not null));
-        return isReport && reply.Ok && reply.TryRead(out CheckReply? rest, out _)
-            ? from each in request.Stops.Index().Skip(request.Started == true ? 1 : 0)
-              let arrival = each.Item.Arrival ?? rest.Stops.ElementAtOrDefault(each.Index)?.Arrival
-              where each.Item.Leg is not null && arrival is not null
-              select (each.Item.Leg!.Value, arrival!.Value)
-            : [];
+        if (!isReport || !reply.Ok || !reply.TryRead(out CheckReply? rest, out _))
+        {
+            return [];
+        }
+
+        // A window begins a little before the planned arrival, which is no delay.
+        TimeSpan onTime = RoutingLimits.SlackBefore + RoutingLimits.Grid;
+        return
+            from each in request.Stops.Index().Skip(request.Started == true ? 1 : 0)
+            let stop = each.Item
+            let arrival = stop.Arrival ?? rest.Stops.ElementAtOrDefault(each.Index)?.Arrival
+            where stop.Leg is not null
+            where stop.Arrival is not null || arrival > stop.Window.From.Plus(onTime)
+            select (stop.Leg!.Value, arrival!.Value);
     }
 
     private Reply Answer(MessageId id, Timestamp arrival, long? stayMs)
