@@ -71,6 +71,7 @@ internal sealed class BusinessNode(
             Tasks = Tasks,
             Store = store,
             Sessions = new(),
+            AcceptsCdrs = Devices is not null,
             Health = Health,
             Logs = new OneLogger(Log),
         }));

@@ -40,6 +40,9 @@ internal sealed record BusinessOptions
 
     public int CardsMax { get; init; } = CardLimits.CardsMax;
 
+    /// <summary>False lets a test respond to the company's CDRs itself.</summary>
+    public bool AcceptsCdrs { get; init; } = true;
+
     /// <summary>Lets a test of the eMSP's service replace single parts of its wiring.</summary>
     public Func<EmspOptions, EmspOptions> AdjustEmsp { get; init; } = wired => wired;
 

@@ -18,6 +18,7 @@ using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Cdrs;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sqlite;
@@ -94,6 +95,11 @@ internal sealed class BusinessServices : IAsyncDisposable
             services.StartEmsp(sessions);
             await services.StartCpoAsync(sessions);
             services.StartBills();
+            if (options.AcceptsCdrs)
+            {
+                services.StartClearing();
+            }
+
             return services;
         }
         catch
@@ -218,6 +224,15 @@ internal sealed class BusinessServices : IAsyncDisposable
             exclusions.Refresh(Ledger.State());
             return Task.CompletedTask;
         }));
+    }
+
+    private void StartClearing()
+    {
+        // They log in the category of the device handlers, on which operators filter.
+        ILogger logger = _options.Logs.CreateLogger<DeviceHandlers>();
+        new ClearingHandler(Ledger, logger, Emsp, SignedValues).AddWorkers(Tasks);
+        ArchivedCharges archived = new(Ledger, logger, Emsp, SignedValues);
+        Tasks.Add(new ArchiveFollower(Ledger, Store, archived.TakeAsync).CreateWorker());
     }
 
     private async Task StartCpoAsync(CpoStore sessions)

@@ -2,9 +2,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Control.Duties;
-using Tomada.Node.Handlers;
-using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Judging;
+using Tomada.Node.Roaming.Emsp.Cdrs;
 using Tomada.Primitives;
 using static Tomada.Billing.Tests.Emsp.EmspWorld;
 
@@ -127,9 +126,7 @@ public sealed class OverpricedCdrTests
 
     private static ClearingHandler Clear(EmspWorld world)
     {
-        ClearingHandler clearing = new(
-            world.Ledger.Desk, new Submitter(world.Ledger.Desk, (_, _) => ValueTask.CompletedTask),
-            NullLogger.Instance, world.Service);
+        ClearingHandler clearing = new(world.Ledger.Desk, NullLogger.Instance, world.Service);
         clearing.Start(world.Ledger.State);
         clearing.Work(Stop);
         clearing.Work(Stop);

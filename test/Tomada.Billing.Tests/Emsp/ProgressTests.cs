@@ -3,11 +3,10 @@ using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Handlers;
-using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Cdrs;
 using Tomada.Node.Sessions;
 using Tomada.Primitives;
 using static Tomada.Billing.Tests.Emsp.EmspWorld;
@@ -254,7 +253,7 @@ public class ProgressTests
             Assert.Null(world.Ledger.Submit(Owner, change).Why);
             Effect[] effects = [.. HandlerLedger.EffectsOf(world.Ledger.Blocks[^1])];
             long height = world.Ledger.State.Height;
-            Array.ForEach(effects, each => clearing.On(each, world.Ledger.State));
+            clearing.On(world.Ledger.Blocks[^1]);
             clearing.Work(Stop);
             await world.Service.NoteCdrsAsync(
                 [.. effects.Select(BilledEffects.SessionOf).OfType<SessionId>(), first], Stop);
@@ -310,9 +309,7 @@ public class ProgressTests
         Assert.Null(isRevoked ? world.Ledger.Submit(Owner, new RevokeCharge(first)).Why : null);
 
         SessionId second = world.Report(two, two.Voucher.IssuedAt, 5_000);
-        Array.ForEach(
-            [.. HandlerLedger.EffectsOf(world.Ledger.Blocks[^1])],
-            each => clearing.On(each, world.Ledger.State));
+        clearing.On(world.Ledger.Blocks[^1]);
         clearing.Work(Stop);
         clearing.Work(Stop);
 
@@ -386,9 +383,7 @@ public class ProgressTests
 
     private static ClearingHandler Clear(EmspWorld world)
     {
-        ClearingHandler clearing = new(
-            world.Ledger.Desk, new Submitter(world.Ledger.Desk, (_, _) => ValueTask.CompletedTask),
-            NullLogger.Instance, world.Service);
+        ClearingHandler clearing = new(world.Ledger.Desk, NullLogger.Instance, world.Service);
         clearing.Start(world.Ledger.State);
         clearing.Work(Stop);
         clearing.Work(Stop);

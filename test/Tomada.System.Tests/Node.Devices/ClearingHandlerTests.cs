@@ -2,9 +2,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Handlers;
-using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Keys;
+using Tomada.Node.Roaming.Emsp.Cdrs;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Tests;
@@ -52,9 +51,7 @@ public sealed class ClearingHandlerTests : IDisposable
         SessionId session = Charge(_window.Until.Plus(TimeSpan.FromMinutes(minutes)));
         Assert.Equal(amount, _ledger.State.Cdrs[session].Total.Amount);
 
-        ClearingHandler desk = new(
-            _ledger.Desk, new Submitter(_ledger.Desk, (_, _) => ValueTask.CompletedTask),
-            NullLogger.Instance);
+        ClearingHandler desk = new(_ledger.Desk, NullLogger.Instance);
         desk.Start(_ledger.State);
         desk.Work(TestContext.Current.CancellationToken);
         desk.Work(TestContext.Current.CancellationToken);

@@ -2,9 +2,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Handlers;
-using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Keys;
+using Tomada.Node.Roaming.Emsp.Cdrs;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Tests;
@@ -104,9 +103,7 @@ public sealed class ImpossibleEnergyTests : IDisposable
 
     private ClearingHandler Restart()
     {
-        ClearingHandler desk = new(
-            _ledger.Desk, new Submitter(_ledger.Desk, (_, _) => ValueTask.CompletedTask),
-            NullLogger.Instance);
+        ClearingHandler desk = new(_ledger.Desk, NullLogger.Instance);
         desk.Start(_ledger.State);
         _seen = _ledger.Blocks.Count;
         return desk;
@@ -116,10 +113,7 @@ public sealed class ImpossibleEnergyTests : IDisposable
     {
         foreach (AppliedBlock block in _ledger.Blocks.Skip(_seen))
         {
-            foreach (Effect effect in HandlerLedger.EffectsOf(block))
-            {
-                _desk.On(effect, block.After);
-            }
+            _desk.On(block);
         }
 
         _desk.Work(TestContext.Current.CancellationToken);

@@ -4,10 +4,9 @@ using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Handlers;
-using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Calls;
+using Tomada.Node.Roaming.Emsp.Cdrs;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -83,9 +82,7 @@ public sealed class SignedValueServiceTests : IDisposable
         long billedWh, CdrState state)
     {
         SessionId session = Bill(billedWh, _meter.Session(5_000)).Session;
-        ClearingHandler clearing = new(
-            _ledger.Desk, new Submitter(_ledger.Desk, (_, _) => ValueTask.CompletedTask),
-            NullLogger.Instance, signed: _emsp);
+        ClearingHandler clearing = new(_ledger.Desk, NullLogger.Instance, signed: _emsp);
         clearing.Start(_ledger.State);
         clearing.Work(Ct);
         Assert.Equal(CdrState.Issued, _ledger.State.Cdrs[session].State);

@@ -126,4 +126,10 @@ internal static class EmspLimits
     /// <summary>If the network has no other price in a currency, a CDR is compared with those that
     /// its EVSE had this long before the session, in ledger time.</summary>
     public static TimeSpan EarlierPricesFor { get; } = TimeSpan.FromDays(7);
+
+    /// <summary>Time between two checks of the CDRs that still need a decision.</summary>
+    public static TimeSpan ClearingInterval { get; } = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Time between two checks of an archived CDR that waits for signed values.</summary>
+    public static TimeSpan SignedValuesWait { get; } = TimeSpan.FromSeconds(30);
 }

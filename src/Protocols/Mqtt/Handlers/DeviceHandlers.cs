@@ -37,7 +37,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly AvailabilityHandler _availability;
     private readonly ConflictHandler _conflicts;
     private readonly ChargingHandler _charging;
-    private readonly ClearingHandler _clearing;
     private readonly ReceiptHandler _receipts;
     private readonly EndSearch _ends;
     private readonly OwnTrips _own;
@@ -78,8 +77,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _conflicts = new ConflictHandler(
             _ledger, broker, store, _submitter, _stations, _charging, options.Wall, PlanOf,
             options.Cpo);
-        _clearing = new ClearingHandler(
-            _ledger, _submitter, options.Logger, options.Emsp, options.SignedValues);
         _receipts = new ReceiptHandler(broker, store, options.Receipts);
         Statuses = new EvseStatuses(_ledger, _stations);
         Plans = new(_ledger, Statuses.ForPlans, options.Roads, options.Owners, options.Logger)
@@ -180,9 +177,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
         // The follower starts first, because the other workers need its first state.
         LedgerFollower follower = new(_ledger, ResetAsync, ApplyAsync);
         tasks.Add(Worker.Loop("blocks for devices", follower.RunAsync, follower.CheckCaughtUp));
-        ArchivedCharges archived =
-            new(_ledger, _options.Logger, _options.Emsp, _options.SignedValues);
-        tasks.Add(new ArchiveFollower(_ledger, _options.Store, archived.TakeAsync).CreateWorker());
         tasks.Add(Worker.Reader("device handlers", _inputs.Reader, (input, ct) =>
         {
             Handle(input, ct);
@@ -312,7 +306,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _inputsSinceLook = 0;
             _stations.Work(ct);
             _charging.Work(ct);
-            _clearing.Work(ct);
         }
     }
 
@@ -375,7 +368,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _stations.Check(_stations.Evses);
         _conflicts.Start(state);
         _news.Check(state.Calendar.Keys);
-        _clearing.Start(state);
         _drivers.Start(state, ct);
     }
 
@@ -391,7 +383,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
         {
             _stations.On(effect);
             _conflicts.On(effect);
-            _clearing.On(effect, block.After);
             _trips.On(effect);
             _news.On(effect, block.After);
             _adHoc.On(effect, ct);

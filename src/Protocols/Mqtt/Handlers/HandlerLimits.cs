@@ -190,7 +190,4 @@ public static class HandlerLimits
 
     /// <summary>Retry delay for a receipt that is not ready.</summary>
     public static readonly TimeSpan ReceiptRetry = TimeSpan.FromSeconds(1);
-
-    /// <summary>Time between two checks of an archived CDR that waits for signed values.</summary>
-    public static readonly TimeSpan SignedValuesWait = TimeSpan.FromSeconds(30);
 }

@@ -22,8 +22,8 @@ internal sealed class LedgerFeature(
     TimeProvider clock,
     ILogger<ReplicationLoop> logger) : NodeFeature<ReplicationLoop>
 {
-    /// <summary>The public log and the device handlers each read every block.</summary>
-    private const int BlockFollowers = 2;
+    /// <summary>The public log, the device handlers and the CDR checks read every block.</summary>
+    private const int BlockFollowers = 3;
 
     public static IServiceCollection Register(IServiceCollection services) => services
         .AddFeature<LedgerFeature, ReplicationLoop>()

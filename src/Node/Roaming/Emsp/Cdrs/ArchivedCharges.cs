@@ -1,10 +1,9 @@
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Handlers.Charging;
+namespace Tomada.Node.Roaming.Emsp.Cdrs;
 
 /// <summary>
 /// Catches up on the charges that the company owes as eMSP, and that were archived before the node
@@ -59,7 +58,7 @@ internal sealed class ArchivedCharges(
         SignedReview review = signed?.Review(state, cdr) ?? default;
         if (review.IsPending)
         {
-            return HandlerLimits.SignedValuesWait;
+            return EmspLimits.SignedValuesWait;
         }
 
         int powerW = cdr.Voucher is null ? 0 : emsp?.Find(id.Leg)?.PowerW ?? 0;

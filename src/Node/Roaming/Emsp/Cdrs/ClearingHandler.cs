@@ -1,12 +1,11 @@
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Roaming;
-using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Handlers.Charging;
+namespace Tomada.Node.Roaming.Emsp.Cdrs;
 
 /// <summary>
 /// Handles the CDRs that the company owes as eMSP. It disputes a CDR whose energy the EVSE could
@@ -17,9 +16,13 @@ namespace Tomada.Node.Handlers.Charging;
 /// times the usual price is left too, but is disputed before the ledger would accept it.
 /// </summary>
 internal sealed partial class ClearingHandler(
-    HandlerLedger ledger, Submitter submitter, ILogger logger, EmspService? emsp = null,
+    HandlerLedger ledger, ILogger logger, EmspService? emsp = null,
     SignedValueService? signed = null)
 {
+    private readonly Lock _gate = new();
+    private readonly Wakeup _wakeup = new();
+    private readonly LedgerSubmitter _submitter = new(ledger);
+    private readonly List<Task> _sending = [];
     private readonly SortedSet<SessionId> _open = [];
 
     /// <summary>The last submission for each open CDR, and the CDR as it was then.</summary>
@@ -38,6 +41,16 @@ internal sealed partial class ClearingHandler(
 
     private Overlaps _overlaps = new([]);
 
+    public void AddWorkers(Supervisor tasks)
+    {
+        LedgerFollower follower = new(
+            ledger, state => Note(() => Start(state)), block => Note(() => On(block)));
+        tasks.Add(Worker.Loop("blocks for CDRs", follower.RunAsync, follower.CheckCaughtUp));
+        tasks.Add(new Worker("CDR acceptance", StepAsync) { Wakeup = _wakeup });
+        tasks.AddQueue("responses to CDRs", () => _submitter.IsIdle);
+    }
+
+    /// <summary>Takes up a state whose blocks were not seen.</summary>
     public void Start(LedgerState state)
     {
         _overlaps = new Overlaps(state.Cdrs.Values);
@@ -49,30 +62,33 @@ internal sealed partial class ClearingHandler(
         }
     }
 
-    /// <summary>Notes an effect of the block that led to a state.</summary>
-    public void On(Effect effect, LedgerState state)
+    public void On(AppliedBlock block)
     {
-        switch (effect)
+        foreach (Effect effect in HandlerLedger.EffectsOf(block))
         {
-            case SessionStarted started:
-                RememberPower(state, started.Session);
-                break;
-            case CdrIssued issued:
-                _overlaps.Add(state, issued.Cdr);
-                _open.UnionWith(IsOpen(issued.Cdr) ? [issued.Cdr.Session] : []);
-                break;
-            case LegEnded ended:
-                // Work forgets the sessions without an open CDR, such as failed attempts.
-                _open.UnionWith(Enumerable.Range(1, SessionId.AttemptMax)
-                    .Select(attempt => new SessionId(ended.Leg, attempt))
-                    .Where(_powerW.ContainsKey));
-                break;
-            default:
-                // It concerns no CDR of this company.
-                break;
+            switch (effect)
+            {
+                case SessionStarted started:
+                    RememberPower(block.After, started.Session);
+                    break;
+                case CdrIssued issued:
+                    _overlaps.Add(block.After, issued.Cdr);
+                    _open.UnionWith(IsOpen(issued.Cdr) ? [issued.Cdr.Session] : []);
+                    break;
+                case LegEnded ended:
+                    // Work forgets the sessions without an open CDR, such as failed attempts.
+                    _open.UnionWith(Enumerable.Range(1, SessionId.AttemptMax)
+                        .Select(attempt => new SessionId(ended.Leg, attempt))
+                        .Where(_powerW.ContainsKey));
+                    break;
+                default:
+                    // It concerns no CDR of this company.
+                    break;
+            }
         }
     }
 
+    /// <summary>Submits the next step for each open CDR, without waiting for a block.</summary>
     public void Work(CancellationToken ct)
     {
         LedgerState state = ledger.State();
@@ -89,9 +105,9 @@ internal sealed partial class ClearingHandler(
                 ? found
                 : null;
 
-            // Deciding reads the disk, and this runs after every input.
+            // Deciding reads the disk, and this runs after every block.
             if (_submitted.TryGetValue(session, out var last) && ReferenceEquals(last.Cdr, cdr)
-                && (submitter.IsRunning(last.Key) || submitter.Rests(last.Key)))
+                && (_submitter.IsRunning(last.Key) || _submitter.IsPaused(last.Key)))
             {
                 continue;
             }
@@ -122,13 +138,13 @@ internal sealed partial class ClearingHandler(
             // The service of signed values logs its own disputes.
             if (next is DisputeCdr { Reason: not DisputeReason.WrongPrice } dispute
                 && dispute != review.Dispute
-                && !submitter.IsRunning(key) && !submitter.Rests(key))
+                && !_submitter.IsRunning(key) && !_submitter.IsPaused(key))
             {
                 LogDisputed(logger, session, cdr!.Evse, cdr.EnergyWh, cdr.Period, dispute.Admitted);
             }
 
             _submitted[session] = (cdr!, key);
-            submitter.Submit(key, next, ct);
+            _sending.Add(_submitter.SubmitAsync(key, next, ct));
         }
     }
 
@@ -144,6 +160,34 @@ internal sealed partial class ClearingHandler(
         powerW = powerW > 0 ? powerW : EnergyCheck.PowerOf(state, cdr.Evse);
         DisputeCdr?[] disputes = [bySignedValues, EnergyCheck.DisputeOf(state, cdr, powerW)];
         return disputes.OfType<DisputeCdr>().MinBy(each => each.Admitted.Amount);
+    }
+
+    private void Note(Action change)
+    {
+        lock (_gate)
+        {
+            change();
+            if (_open.Count > 0)
+            {
+                _wakeup.Set();
+            }
+        }
+    }
+
+    private async Task<Due> StepAsync(CancellationToken ct)
+    {
+        // A submission throws only for a defect, which must stop the node.
+        _sending.RemoveAll(each => each.IsCompletedSuccessfully);
+        await (_sending.Find(each => each.IsFaulted) ?? Task.CompletedTask);
+        lock (_gate)
+        {
+            Work(ct);
+
+            // Signed values, archive batches and retries become ready without a block.
+            return _open.Count + _overpriced.Count > 0
+                ? Due.In(EmspLimits.ClearingInterval)
+                : Due.WhenWoken;
+        }
     }
 
     /// <summary>Returns what to submit for a CDR, or null if nothing is left to do.</summary>
