@@ -65,7 +65,7 @@ internal sealed class BrokerWorld : IAsyncDisposable
     {
         string folder = Directory.CreateTempSubdirectory("tomada-").FullName;
         NodeStore store = NodeStore.Open(folder, DeviceStore.Extension);
-        DeviceStore devices = new(store) { Moment = moment };
+        DeviceStore devices = new(store, moment);
         DeviceRegistry registry = new(Company, devices, folder, ofRegistry ?? TimeProvider.System);
         DeviceLog log = new(devices);
         BrokerWorld world = new(folder, store, devices, log, registry);

@@ -2,6 +2,7 @@ using System.Net;
 using Tomada.Ledger;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Hub;
 using Tomada.Node.Ocpi.Protocol;
 
 namespace Tomada.Node.Ocpi;
@@ -23,7 +24,8 @@ internal sealed class OcpiBridge : IAsyncDisposable
         IPEndPoint? listen = null, PageOrigin? site = null)
     {
         (Context, _modules) = (context, modules);
-        OcpiDispatcher dispatcher = new(Handshake, context.Routes, context.Logger)
+        HubModule? hub = modules.OfType<HubModule>().SingleOrDefault();
+        OcpiDispatcher dispatcher = new(Handshake, context.Routes, context.Logger, hub)
         {
             AreCardsHeld = areCardsHeld,
         };

@@ -3,6 +3,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi;
@@ -51,22 +52,28 @@ internal sealed class OcpiContext : IDisposable
 
     public OcpiPulls Pulls { get; }
 
-    /// <summary>Returns the plan of a provider or a partner; null for the list price.</summary>
-    public Func<OcpiConnection, RetailPlan?> PlanOf { get; set; } = _ => null;
-
-    /// <summary>Returns the present plans of a hub's parties that have or had their own.</summary>
-    public Func<OcpiConnection, Dictionary<OcpiParty, RetailPlan?>> PartyPlansOf { get; set; } =
-        _ => [];
-
-    /// <summary>Returns the plan that one of a hub's parties has of its own, or null.</summary>
-    public Func<OcpiConnection, OcpiParty, RetailPlan?> OwnPlanOf { get; set; } = (_, _) => null;
+    /// <summary>The company's retail plans. Without them, every backend gets list prices.</summary>
+    public RetailPlans? Plans { get; init; }
 
     /// <summary>The wall time of the last restore in Unix ms; null if there was none.</summary>
     public long? RestoredAtMs { get; init; }
 
+    /// <summary>Returns the plan of a provider or a partner; null for the list price.</summary>
+    public RetailPlan? PlanOf(OcpiConnection connection) =>
+        connection.IsOwnBackend ? null : Plans?.Of(BackendUse.LabelOf(connection.Name));
+
+    /// <summary>Returns the present plans of a hub's parties that have or had their own.</summary>
+    public Dictionary<OcpiParty, RetailPlan?> PartyPlansOf(OcpiConnection connection) =>
+        connection.Outside == OutsideKind.Hub && Plans is not null
+            ? Plans.Read(rows => rows.ListOutside(connection.Name)
+                .ToDictionary(OcpiParty.Of, id => rows.FindOutside(connection.Name, id)))
+            : [];
+
     /// <summary>Returns the plan that applies to one party of a connection.</summary>
     public RetailPlan? FindPlan(OcpiConnection connection, OcpiParty party) =>
-        OwnPlanOf(connection, party) ?? PlanOf(connection);
+        connection.Outside == OutsideKind.Hub
+            ? Plans?.Of(BackendUse.LabelOf(connection.Name, party.Company)) ?? PlanOf(connection)
+            : PlanOf(connection);
 
     public void Dispose()
     {

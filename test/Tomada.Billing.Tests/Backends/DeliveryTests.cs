@@ -88,7 +88,6 @@ public sealed class DeliveryTests : IAsyncDisposable
         await _rig.StartAsync(BridgeRig.Registered);
         OcpiOutbox outbox = _rig.Context.Outbox;
         outbox.Register("session", (_, _) => session.Task);
-        outbox.KindBefore = (_, kind) => kind == "cdr" ? "session" : null;
         await _rig.Context.Database.WriteAsync(
             db => outbox.Mark(db, BridgeRig.Name, "session", "a", OutboxPriority.Live));
 
@@ -282,8 +281,11 @@ public sealed class DeliveryTests : IAsyncDisposable
 
     private void Prepare(OcpiContext context)
     {
-        context.Outbox.Register("cdr", async (item, ct) => await item.Partner.SendAsync(
-            new(HttpMethod.Post, ModuleIds.Cdrs, OcpiSide.Receiver, item.Key), ct));
+        context.Outbox.Register(
+            "cdr",
+            async (item, ct) => await item.Partner.SendAsync(
+                new(HttpMethod.Post, ModuleIds.Cdrs, OcpiSide.Receiver, item.Key), ct),
+            after: ("session", OcpiVersion.V221));
         if (_pulls)
         {
             context.Pulls.Add(new(

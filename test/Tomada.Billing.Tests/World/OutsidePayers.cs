@@ -27,7 +27,10 @@ internal sealed class OutsidePayers : IDisposable
     {
         _node = node;
         _context = new OcpiContext(
-            OcpiDatabase.Open(node.Folder, OcpiModules.Tables), node.Ledger, node.Tasks, log);
+            OcpiDatabase.Open(node.Folder, OcpiModules.Tables), node.Ledger, node.Tasks, log)
+        {
+            Plans = node.Emsp.Plans,
+        };
         _module = node.Services.CreateEmspModule(_context, new FeedDirectory(_context));
         _bills = node.Services.Bills;
     }

@@ -24,7 +24,7 @@ public sealed class CarRetentionTests : IDisposable
     public CarRetentionTests()
     {
         _store = NodeStore.Open(_folder.Path, DeviceStore.Extension);
-        _devices = new DeviceStore(_store) { Moment = () => new LogMoment(1, _now) };
+        _devices = new DeviceStore(_store, () => new LogMoment(1, _now));
     }
 
     public void Dispose()

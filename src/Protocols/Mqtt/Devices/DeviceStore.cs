@@ -20,12 +20,13 @@ public sealed class DeviceStore
     public const int HistoryMax = 100;
 
     private readonly NodeStore _store;
-    private readonly LogRows _log = new();
+    private readonly LogRows _log;
 
     /// <param name="store">Opened with <see cref="Extension"/>.</param>
-    public DeviceStore(NodeStore store)
+    /// <param name="findMoment">Returns the ledger's height and time for a new row.</param>
+    public DeviceStore(NodeStore store, Func<LogMoment>? findMoment = null)
     {
-        _store = store;
+        (_store, _log) = (store, new LogRows(findMoment));
         LogOlder();
     }
 
@@ -34,13 +35,6 @@ public sealed class DeviceStore
 
     /// <inheritdoc cref="NodeStore.Holds"/>
     public RestoreHolds Holds => _store.Holds;
-
-    /// <inheritdoc cref="LogRows.Moment"/>
-    public Func<LogMoment>? Moment
-    {
-        get => _log.Moment;
-        init => _log.Moment = value;
-    }
 
     internal Database Database => _store.Database;
 

@@ -135,10 +135,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         DeviceHandlersOptions options, CancellationToken ct)
     {
         HandlerLedger ledger = options.Ledger;
-        DeviceStore store = new(options.Store)
-        {
-            Moment = () => new LogMoment(ledger.State().Height, ledger.Now()),
-        };
+        DeviceStore store = new(options.Store, () => new(ledger.State().Height, ledger.Now()));
         DeviceRegistry registry = new(
             ledger.Self, store, options.DataDirectory, options.Wall);
         DeviceLog log = new(store);

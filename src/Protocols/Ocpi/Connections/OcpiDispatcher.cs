@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Tomada.Node.Ocpi.Hub;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Protocol.Versions;
 using Tomada.Node.Sqlite;
@@ -34,7 +35,8 @@ internal sealed class OcpiExchange(HttpRequest http, OcpiCaller caller, string[]
 }
 
 /// <summary>Passes an authenticated request to the handshake or to a module's route.</summary>
-internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes, ILogger logger)
+internal sealed class OcpiDispatcher(
+    OcpiHandshake handshake, OcpiRoutes routes, ILogger logger, HubModule? hub = null)
 {
     private static readonly OcpiReply s_suspended = new(
         503, OcpiStatus.ServerError, null,
@@ -197,6 +199,7 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
             Path = values,
             Query = exchange.Http.Query,
         };
-        return routes.Guard?.Invoke(route, exchange.Request) ?? await handler(exchange.Request, ct);
+        return hub?.CheckReceiver(route, exchange.Request)
+            ?? await handler(exchange.Request, ct);
     }
 }

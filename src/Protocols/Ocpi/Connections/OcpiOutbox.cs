@@ -42,7 +42,7 @@ internal sealed class OcpiOutbox
 
     private const string Row = " WHERE connection = ?1 AND kind = ?2 AND key = ?3";
 
-    private readonly ConcurrentDictionary<string, OutboxSender> _senders = [];
+    private readonly ConcurrentDictionary<string, OutboxKind> _kinds = [];
     private readonly ConcurrentDictionary<string, Wakeup> _wakeups = [];
     private readonly Database _database;
     private readonly OcpiProblems _problems;
@@ -70,12 +70,14 @@ internal sealed class OcpiOutbox
 
     private long Now => _clock.GetUtcNow().ToUnixTimeMilliseconds();
 
-    /// <summary>Returns the kind whose mark with the same key must be tried first, or null.
-    /// </summary>
-    public Func<OcpiConnection, string, string?> KindBefore { get; set; } = (_, _) => null;
-
-    /// <summary>Sets the sender of a kind, which is one word such as <c>cdr</c>.</summary>
-    public void Register(string kind, OutboxSender sender) => _senders[kind] = sender;
+    /// <summary>Adds a kind of object.</summary>
+    /// <param name="kind">One word, such as <c>cdr</c>.</param>
+    /// <param name="sender">Sends an object.</param>
+    /// <param name="after">The kind whose mark with the same key is tried first in a version.
+    /// </param>
+    public void Register(
+        string kind, OutboxSender sender, (string Kind, OcpiVersion In)? after = null) =>
+        _kinds[kind] = new OutboxKind(sender, after);
 
     /// <summary>
     /// Marks an object as changed, inside the caller's write. If it is being sent, it is sent again
@@ -183,7 +185,9 @@ internal sealed class OcpiOutbox
     }
 
     private bool WaitsForOther(OcpiPartner partner, StoredMark mark) =>
-        KindBefore(partner.Connection, mark.Kind) is { } first && _database.Read(db => db.Number(
+        _kinds.GetValueOrDefault(mark.Kind)?.After is var (first, version)
+        && version == partner.Connection.Version
+        && _database.Read(db => db.Number(
             $"SELECT count(*) FROM outbox{Row} AND failures = 0",
             partner.Name, first, mark.Key)) > 0;
 
@@ -201,7 +205,7 @@ internal sealed class OcpiOutbox
         OcpiResponse? response;
         try
         {
-            response = await _senders[mark.Kind](new(partner, mark.Key, mark.Failures), ct);
+            response = await _kinds[mark.Kind].Send(new(partner, mark.Key, mark.Failures), ct);
         }
         catch (Exception failure) when (!ct.IsCancellationRequested)
         {
@@ -283,4 +287,6 @@ internal sealed class OcpiOutbox
     private sealed record StoredMark(
         string Kind, string Key, OutboxPriority Priority, long Serial, long Due, int Failures,
         int Rejections);
+
+    private sealed record OutboxKind(OutboxSender Send, (string Kind, OcpiVersion In)? After);
 }

@@ -98,9 +98,6 @@ internal sealed class OcpiRoutes
 {
     private readonly List<(OcpiRoute Route, OcpiHandler Handler)> _routes = [];
 
-    /// <summary>Returns the response to a request that must not reach its handler.</summary>
-    public Func<OcpiRoute, OcpiRequest, OcpiReply?>? Guard { get; set; }
-
     public void Map(OcpiRoute route, OcpiHandler handler) => _routes.Add((route, handler));
 
     /// <summary>Lists the routes that a connection may use in a version.</summary>

@@ -28,9 +28,6 @@ internal sealed class EmspModule : OcpiModule, IDisposable
         Func<Digest, CpoSession?> findOwn)
     {
         (_context, _emsp, _outside, _findOwn) = (context, emsp, cards.Outside, findOwn);
-        context.PlanOf = connection => !connection.IsOwnBackend
-            ? emsp.Plans.Of(BackendUse.LabelOf(connection.Name))
-            : null;
         Tokens = new BackendTokens(context, cards.Backend, emsp.Outside);
         _ = new TokenPulls(context, Tokens);
         Follower = new(context, directory, emsp, signedValues, readHistory, findOwn);

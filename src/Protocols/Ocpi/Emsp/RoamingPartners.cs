@@ -30,13 +30,6 @@ internal sealed class RoamingPartners
     {
         (_context, _parties, _tokens) = (context, emsp.Outside, tokens);
         _lost = new LostSales(context, emsp);
-        context.OwnPlanOf = (connection, party) => IsHub(connection)
-            ? emsp.Plans.Of(BackendUse.LabelOf(connection.Name, party.Company))
-            : null;
-        context.PartyPlansOf = connection => IsHub(connection)
-            ? emsp.Plans.Read(rows => rows.ListOutside(connection.Name)
-                .ToDictionary(OcpiParty.Of, id => rows.FindOutside(connection.Name, id)))
-            : [];
         OcpiRoute get = new(
             HttpMethod.Get, ModuleIds.HubClientInfo, OcpiSide.Receiver, Template,
             DataKind: ObjectKind.ClientInfo)

@@ -29,11 +29,9 @@ internal sealed class SessionSender
     {
         (_context, _follower) = (context, follower);
         context.Outbox.Register(SessionKind, SendSessionAsync);
-        context.Outbox.Register(CdrKind, SendCdrsAsync);
 
         // In OCPI 2.1.1 both have one ID, and ev-server loses a CDR that overlaps its session.
-        context.Outbox.KindBefore = (connection, kind) =>
-            (connection.Version, kind) is (OcpiVersion.V211, CdrKind) ? SessionKind : null;
+        context.Outbox.Register(CdrKind, SendCdrsAsync, after: (SessionKind, OcpiVersion.V211));
         context.Problems.Handle(RejectedProblem, ResolveAsync);
         context.Routes.Map(
             new(HttpMethod.Get, ModuleIds.Sessions, OcpiSide.Sender, "",

@@ -18,6 +18,7 @@ internal sealed class FeedModule : OcpiModule
     private readonly OcpiContext _context;
     private readonly IPeerCalls _calls;
     private readonly bool _isPublic;
+    private readonly Func<TariffId, bool> _isBackendTariff;
     private readonly FeedPusher _pusher;
     private readonly Wakeup _partnersChanged = new();
     private readonly TaskCompletionSource _networkFilled =
@@ -26,9 +27,12 @@ internal sealed class FeedModule : OcpiModule
     private readonly TaskCompletionSource _ownFilled =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public FeedModule(OcpiContext context, IPeerCalls calls, ReadStations stations, bool isPublic)
+    public FeedModule(
+        OcpiContext context, IPeerCalls calls, ReadStations stations, bool isPublic,
+        Func<TariffId, bool> isBackendTariff)
     {
         (_context, _calls, _isPublic) = (context, calls, isPublic);
+        _isBackendTariff = isBackendTariff;
         _pusher = new FeedPusher(context);
         Directory = new FeedDirectory(context);
         context.Partners.Changed += (_, _) => _partnersChanged.Set();
@@ -52,9 +56,6 @@ internal sealed class FeedModule : OcpiModule
         new("feed", [SiteDetails.Schema + FeedRows.Schema + FeedPusher.Schema]);
 
     public FeedDirectory Directory { get; }
-
-    /// <summary>Returns whether one of the company's backends publishes a tariff.</summary>
-    public Func<TariffId, bool> IsBackendTariff { get; set; } = _ => false;
 
     /// <summary>A roaming partner must cost the other members nothing.</summary>
     private Scope Needed => _context.Partners.All.FindAll(each => each.IsEmsp) switch
@@ -119,10 +120,10 @@ internal sealed class FeedModule : OcpiModule
 
     private Task UpdateAsync(Scope scope, CancellationToken ct) => scope switch
     {
-        Scope.Network => new FeedUpdater(_context, _calls, _pusher, null, IsBackendTariff)
+        Scope.Network => new FeedUpdater(_context, _calls, _pusher, null, _isBackendTariff)
             .RunAsync(() => _networkFilled.TrySetResult(), ct),
         Scope.Own =>
-            new FeedUpdater(_context, _calls, _pusher, _context.Ledger.Self, IsBackendTariff)
+            new FeedUpdater(_context, _calls, _pusher, _context.Ledger.Self, _isBackendTariff)
                 .RunAsync(() => _ownFilled.TrySetResult(), ct),
         _ => Task.CompletedTask,
     };

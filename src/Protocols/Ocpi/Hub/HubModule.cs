@@ -28,7 +28,6 @@ internal sealed class HubModule : OcpiModule
     public HubModule(OcpiContext context, Func<CompanyId, bool> isConnected)
     {
         (_context, _isConnected) = (context, isConnected);
-        context.Routes.Guard = CheckReceiver;
         context.Outbox.Register(Kind, PushAsync);
         context.Routes.Map(
             new OcpiRoute(
@@ -205,7 +204,7 @@ internal sealed class HubModule : OcpiModule
 
     /// <summary>Returns the response to a request that cannot reach the party in its headers.
     /// </summary>
-    private OcpiReply? CheckReceiver(OcpiRoute route, OcpiRequest request)
+    public OcpiReply? CheckReceiver(OcpiRoute route, OcpiRequest request)
     {
         // Pushed objects, command results and money never depend on a header.
         OcpiConnection connection = request.Partner.Connection;

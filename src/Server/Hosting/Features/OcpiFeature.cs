@@ -52,12 +52,13 @@ internal sealed class OcpiFeature(
     {
         OcpiContext context = new(database, _chain, daily.Tasks, logger)
         {
+            Plans = business.Emsp.Plans,
             RestoredAtMs = store.Holds.Restore?.At.ToUnixTimeMilliseconds(),
         };
-        FeedModule feed = new(context, peers.Calls, devices.StationsAsync, IsFeedPublic);
         (SitesModule sites, ChargingModule charging, ReservationsModule reservations) =
             business.CreateCpoModules(context, IsConnected);
-        feed.IsBackendTariff = sites.Evses.Owns;
+        FeedModule feed =
+            new(context, peers.Calls, devices.StationsAsync, IsFeedPublic, sites.Evses.Owns);
         EmspModule drivers = business.CreateEmspModule(context, feed.Directory);
         BookingsModule bookings = BookingsModule.Create(
             context, drivers, business.Emsp, devices.BackendTrips, business.ReadHistory);

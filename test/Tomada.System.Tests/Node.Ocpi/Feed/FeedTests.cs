@@ -275,7 +275,7 @@ public sealed class FeedTests
     {
         await using FeedWorld world = new();
         TariffId tariff = new(Aratu, "backend");
-        await world.StartAsync(prepare: feed => feed.IsBackendTariff = id => id == tariff);
+        await world.StartAsync(backendTariff: tariff);
         await world.Context.Database.WriteAsync(db => SiteDetails.Put(
             db, new(Aratu, "backend"), new JsonObject { ["help_phone"] = "+55 71 5555" }, []));
         world.Submit(Aratu, new PutTariff(tariff, TariffOf(1)));

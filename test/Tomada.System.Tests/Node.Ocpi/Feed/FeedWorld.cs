@@ -90,7 +90,7 @@ internal sealed class FeedWorld : IAsyncDisposable
 
     /// <summary>Starts Aratu's bridge, or restarts it without any orderly shutdown work.</summary>
     public async Task StartAsync(
-        Func<OcpiConnection, OcpiConnection>? change = null, Action<FeedModule>? prepare = null)
+        Func<OcpiConnection, OcpiConnection>? change = null, TariffId? backendTariff = null)
     {
         await StopAsync();
         Context = TestContexts.Create(
@@ -101,8 +101,8 @@ internal sealed class FeedWorld : IAsyncDisposable
         }
 
         await Context.Partners.UpdateAsync(Partner, change ?? (same => same));
-        Feed = new FeedModule(Context, Connect(Aratu), StationsOf(Aratu), isPublic: false);
-        prepare?.Invoke(Feed);
+        Feed = new FeedModule(
+            Context, Connect(Aratu), StationsOf(Aratu), isPublic: false, id => id == backendTariff);
         _stop = new CancellationTokenSource();
         await Feed.RunAsync(Partner, _stop.Token);
         _running = Task.WhenAll(

@@ -279,7 +279,7 @@ internal sealed class EmspNode : IAsyncDisposable
     {
         Context = TestContexts.Create(
             OcpiDatabase.Open(_folder, OcpiModules.Tables), Ledger.Desk, new Backend(this),
-            new FailingLogger());
+            new FailingLogger(), Service.Plans);
         Module = _node.Services.CreateEmspModule(Context, new FeedDirectory(Context));
     }
 

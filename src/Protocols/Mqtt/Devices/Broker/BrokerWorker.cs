@@ -26,6 +26,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
     private readonly string _clientId;
     private readonly string _filter;
     private readonly Intake _intake;
+    private readonly Action? _onConnected;
     private readonly TimeProvider _wall;
     private readonly ILogger _logger;
     private readonly IMqttClient _client = new MqttClientFactory().CreateMqttClient();
@@ -46,12 +47,13 @@ internal sealed class BrokerWorker : IAsyncDisposable
 
     public BrokerWorker(
         ExternalBrokerOptions options, string clientId, string filter, Intake intake,
-        TimeProvider wall, ILogger logger)
+        Action? onConnected, TimeProvider wall, ILogger logger)
     {
         _options = options;
         _clientId = clientId;
         _filter = filter;
         _intake = intake;
+        _onConnected = onConnected;
         _wall = wall;
         _logger = logger;
         _respondedAt = wall.GetTimestamp();
@@ -62,9 +64,6 @@ internal sealed class BrokerWorker : IAsyncDisposable
             return Task.CompletedTask;
         };
     }
-
-    /// <summary>Called after each connect.</summary>
-    public Action? OnConnected { get; set; }
 
     /// <summary>Completes when the worker is connected.</summary>
     public Task Connected => _connected.Task;
@@ -297,7 +296,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
         }
 
         _connected.TrySetResult();
-        OnConnected?.Invoke();
+        _onConnected?.Invoke();
     }
 
     /// <summary>

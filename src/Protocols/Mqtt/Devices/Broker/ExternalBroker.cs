@@ -38,9 +38,9 @@ public sealed class ExternalBroker : DeviceBroker
         _workers =
         [
             .. Enumerable.Range(1, options.Workers).Select(number => new BrokerWorker(
-                options, $"{idPrefix}-{number}", filter, intake, wall, logger)),
+                options, $"{idPrefix}-{number}", filter, intake, number == 1 ? AnnounceNode : null,
+                wall, logger)),
         ];
-        _workers[0].OnConnected = AnnounceNode;
         registry.TokensReplace = true;
         registry.OnChanged = OnChanged;
         _renewal = new PeriodicTimer(BrokerLimits.RenewalLook, wall);

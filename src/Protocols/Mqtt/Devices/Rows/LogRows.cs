@@ -13,7 +13,8 @@ namespace Tomada.Node.Devices.Rows;
 /// newest <see cref="BrokerLimits.LogRowsMax"/> rows, those about sessions when
 /// <see cref="BrokerLimits.SessionRowsMax"/> newer ones of their kind are there. One writer.
 /// </summary>
-internal sealed class LogRows
+/// <param name="findMoment">Returns the ledger's height and time for a new row.</param>
+internal sealed class LogRows(Func<LogMoment>? findMoment)
 {
     private const string Table = "device_log";
     private const string SessionsFrom = "session/";
@@ -24,16 +25,13 @@ internal sealed class LogRows
     private long _prunedTo;
     private long? _sessionRows;
 
-    /// <summary>Where the ledger is; without it rows are written that do not know.</summary>
-    public Func<LogMoment>? Moment { get; set; }
-
     public long RowsMax { get; set; } = BrokerLimits.LogRowsMax;
 
     public long SessionRowsMax { get; set; } = BrokerLimits.SessionRowsMax;
 
     public void Write(SqliteConnection connection, LoggedMessage message)
     {
-        LogMoment? moment = Moment?.Invoke();
+        LogMoment? moment = findMoment?.Invoke();
         connection.Execute(
             "INSERT INTO device_log (device, topic, bytes, sha256, height, ledger_ms) "
             + "VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
