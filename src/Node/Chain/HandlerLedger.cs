@@ -102,6 +102,7 @@ public sealed record HandlerLedger(
     /// <summary>Returns the trip that an effect changes; null if there is none.</summary>
     public static TripId? TripOf(Effect effect) => effect switch
     {
+        TripWaits each => each.Trip,
         TripHeld each => each.Trip,
         TripConfirmed each => each.Trip,
         TripRefused each => each.Leg.Trip,

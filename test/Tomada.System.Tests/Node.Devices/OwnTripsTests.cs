@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Text;
-using System.Threading.Channels;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -9,7 +7,6 @@ using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Handlers.Trips;
-using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Tests;
@@ -28,7 +25,6 @@ public sealed class OwnTripsTests : IAsyncLifetime
         Rules.Default,
         new FakeTimeProvider(DateTimeOffset.Parse("2026-11-23T12:01:00Z", null)));
 
-    private readonly Channel<HandlerInput> _told = Channel.CreateUnbounded<HandlerInput>();
     private readonly byte[] _secret = Digest.Of([8]).ToArray();
     private BrokerWorld _world = null!;
 
@@ -49,7 +45,7 @@ public sealed class OwnTripsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_node_that_was_away_reads_in_its_blocks_how_trips_ended()
+    public void A_node_that_was_away_reads_in_its_history_how_trips_ended()
     {
         KeptReservation unused = Keep(Confirm(1));
         KeptReservation canceled = Keep(Confirm(2));
@@ -59,18 +55,17 @@ public sealed class OwnTripsTests : IAsyncLifetime
         LetGo();
 
         OwnTrips own = Own();
-        own.Start(_ledger.State, Stop);
+        own.Start(_ledger.State);
         Assert.Equal(ReservationState.Unknown, own.FindEnd(unused)!.State);
-        Assert.Empty(await FoundAsync(own));
+        Assert.Equal(3, _world.Devices.ReadOpenTrips().Count);
 
         // They are below a snapshot, and come later.
         Store(_ledger.Blocks);
         for (int i = 0; i < HandlerLimits.EndsSearchTicks; i++)
         {
-            own.Tick(Stop);
+            own.Tick();
         }
 
-        Assert.Equal(3, (await FoundAsync(own)).Length);
         Assert.Equal(
             ["PARTIAL UNUSED", "CANCELED CANCELED", "REFUSED RELEASED"],
             new[] { unused, canceled, refused }.Select(kept => EndOf(own, kept)));
@@ -83,7 +78,7 @@ public sealed class OwnTripsTests : IAsyncLifetime
     public void An_end_is_kept_with_the_block_in_which_the_trip_leaves()
     {
         OwnTrips own = Own();
-        own.Start(_ledger.State, Stop);
+        own.Start(_ledger.State);
         KeptReservation kept = Keep(Confirm(1));
         Digest first = LegRequest.HashSecret(_secret);
         int seen = Follow(own, 0);
@@ -199,16 +194,7 @@ public sealed class OwnTripsTests : IAsyncLifetime
         return $"{end.State.ToString().ToUpperInvariant()} {string.Join(' ', end.Legs)}";
     }
 
-    private OwnTrips Own() => new(
-        _ledger.Desk, _world.Devices, new EndSearch(_world.Store, _told.Writer.WriteAsync));
-
-    private async Task<ImmutableArray<ReservationBody>> FoundAsync(OwnTrips own)
-    {
-        HandlerInput.EndsFound found =
-            Assert.IsType<HandlerInput.EndsFound>(await _told.Reader.ReadAsync(Stop));
-        own.On(found);
-        return found.Ends;
-    }
+    private OwnTrips Own() => new(_ledger.Desk, _world.Devices, _world.Store.History);
 
     private int Follow(OwnTrips own, int seen)
     {
@@ -255,19 +241,13 @@ public sealed class OwnTripsTests : IAsyncLifetime
         return _world.Devices.FindReservation(trip)!;
     }
 
-    private void Store(IReadOnlyList<AppliedBlock> blocks) => _world.Store.Write(new StoreBatch
+    private void Store(IReadOnlyList<AppliedBlock> blocks)
     {
-        Blocks =
-        [
-            .. blocks.Select(block => new AppendedBlock(
-                block.Seal.Height, block.Seal.FirstIndex, Block.Codec.Encode(block.Block), [1],
-                [
-                    .. block.Transactions.Index().Where(each => each.Item is not null)
-                        .Select(each => new IndexedTransaction(
-                            each.Item!.Id, block.Seal.FirstIndex + each.Index)),
-                ])),
-        ],
-    });
+        foreach (AppliedBlock block in blocks)
+        {
+            _world.Store.History.Offer(block, isPatient: true);
+        }
+    }
 
     private TripId Confirm(int number)
     {

@@ -247,7 +247,7 @@ public sealed class RequestHandlerTests : IDisposable
         UpTopic.Request topic = new(op);
 
         // The desks have taken every block that there is.
-        _own.Start(_behind ?? _ledger.State, TestContext.Current.CancellationToken);
+        _own.Start(_behind ?? _ledger.State);
         desk.On(
             new Received(BrokerWorld.Car, topic, envelope, null), topic,
             TestContext.Current.CancellationToken);
@@ -270,7 +270,7 @@ public sealed class RequestHandlerTests : IDisposable
         ReceiptHandler receipts = new(world.Broker, world.Devices, null);
         PlanHandler plans = new(ledger, null!, null, null, NullLogger.Instance);
         Submitter submitter = new(ledger, (_, _) => ValueTask.CompletedTask);
-        _own = new OwnTrips(ledger, world.Devices);
+        _own = new OwnTrips(ledger, world.Devices, world.Store.History);
         _trips = new(
             ledger, world.Broker, world.Devices, submitter, _wall, receipts,
             new ReplanHandler(plans, (_, _) => default), _own, () => _unreachable);

@@ -38,7 +38,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly ConflictHandler _conflicts;
     private readonly ChargingHandler _charging;
     private readonly ReceiptHandler _receipts;
-    private readonly EndSearch _ends;
     private readonly OwnTrips _own;
     private readonly TripHandler _trips;
     private readonly RequestHandler _requests;
@@ -84,8 +83,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             AdHocLimits = options.Emsp.Spending.Present,
         };
         BackendTrips = new BackendTrips(_ledger, Plans, _loop, options.Owners);
-        _ends = new EndSearch(options.Store, _inputs.Writer.WriteAsync);
-        _own = new OwnTrips(_ledger, store, _ends);
+        _own = new OwnTrips(_ledger, store, options.Store.History);
         _trips = new TripHandler(
             _ledger, broker, store, _submitter, options.Wall, _receipts,
             new ReplanHandler(Plans, _inputs.Writer.WriteAsync), _own,
@@ -188,7 +186,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
                 && _drivers.Extender.IsIdle);
         tasks.AddQueue("plans", () => Plans.IsIdle);
         tasks.AddQueue("receipts", () => _receipts.IsIdle);
-        tasks.AddQueue("search for ended trips", () => _ends.IsIdle);
         tasks.AddQueue("MQTT broker", () => Broker.IsIdle);
     }
 
@@ -272,10 +269,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
                 _trips.OnSkipped();
                 Broker.AnnounceNode();
                 break;
-            case HandlerInput.EndsFound found:
-                _own.On(found);
-                _trips.OnEndsFound();
-                break;
             case HandlerInput.Submitted ended:
                 _submitter.Ended(ended);
                 _stations.On(ended);
@@ -311,7 +304,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         Take(_order.Overdue(WallMs), ct);
         _missing.Ask(WallMs);
         _stations.Tick();
-        _own.Tick(ct);
+        _own.Tick();
         _availability.Work(ct);
         _conflicts.Work(ct);
         _orders.Work();
@@ -360,7 +353,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
     /// </summary>
     private void Start(LedgerState state, CancellationToken ct)
     {
-        _own.Start(state, ct);
+        _own.Start(state);
         _stations.Start(state);
         _stations.Check(_stations.Evses);
         _conflicts.Start(state);

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -33,9 +32,6 @@ internal abstract record HandlerInput
 
     /// <summary>Of a refused reservation: its final reply, with another plan or without.</summary>
     public sealed record Replanned(string Key, Reply Reply) : HandlerInput;
-
-    /// <summary>How trips ended that left the ledger's state unseen.</summary>
-    public sealed record EndsFound(ImmutableArray<ReservationBody> Ends) : HandlerInput;
 
     /// <summary>A transaction of a desk ended.</summary>
     public sealed record Submitted(string Key, Body Body, Submission End) : HandlerInput;

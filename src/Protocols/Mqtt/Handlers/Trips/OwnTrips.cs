@@ -1,33 +1,31 @@
-using System.Collections.Immutable;
 using System.Text.Json;
+using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;
+using Tomada.Node.Sqlite;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
 
 /// <summary>
-/// What this company can say of its cars' trips: as the ledger's state has them, and of those that
-/// have left it how they ended. The end is kept with the block in which a trip leaves.
+/// Knows the trips of the company's cars: from the ledger's state while they are in it, and after
+/// that from their stored ends. The history index has the ends that the node did not see.
 /// </summary>
-/// <param name="ledger">The ledger.</param>
-/// <param name="store">Which trips are of whose car, and their ends.</param>
-/// <param name="search">Looks up ends that nobody here saw; null where there are no blocks.</param>
-internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, EndSearch? search = null)
+internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, HistoryIndex history)
 {
     private readonly SortedDictionary<Digest, TripId> _bySecret = [];
     private bool _hasLost;
     private int _ticks;
 
-    /// <summary>
-    /// After the last block that the desks took; the ledger may be some blocks ahead.
+    /// <summary>The state after the last block that the handlers took. The ledger can be ahead.
     /// </summary>
     public LedgerState State { get; private set; } = ledger.State();
 
     /// <summary>Takes up a state whose blocks were not seen one by one.</summary>
-    public void Start(LedgerState state, CancellationToken stop)
+    public void Start(LedgerState state)
     {
         State = state;
         _bySecret.Clear();
@@ -36,7 +34,7 @@ internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, EndSearc
             Note(trip);
         }
 
-        Search(stop);
+        StoreMissedEnds();
     }
 
     public void On(AppliedBlock block)
@@ -44,7 +42,7 @@ internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, EndSearc
         State = block.After;
         foreach (TripId id in HandlerLedger.EffectsOf(block)
             .Where(effect => effect is TripHeld or TripWaits)
-            .Select(effect => TripFold.TripOf(effect)!.Value))
+            .Select(effect => HandlerLedger.TripOf(effect)!.Value))
         {
             if (State.Trips.TryGetValue(id, out Trip? trip))
             {
@@ -52,36 +50,20 @@ internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, EndSearc
             }
         }
 
-        List<(TripId, byte[])> left = [];
         foreach (Trip trip in block.Retired.LeftTrips)
         {
-            if (trip.Home == ledger.Self)
-            {
-                _bySecret.Remove(trip.Legs[0].Request.SecretHash);
-                left.Add((trip.Id, Encode(ReservationMaking.Body(trip))));
-            }
+            _bySecret.Remove(trip.Legs[0].Request.SecretHash);
         }
 
-        if (left.Count > 0)
-        {
-            store.EndTrips(left);
-        }
+        StoreEnds([.. block.Retired.LeftTrips.Where(trip => trip.Home == ledger.Self)]);
     }
 
-    public void On(HandlerInput.EndsFound found)
-    {
-        search?.End();
-        store.EndTrips([.. found.Ends.Select(end => (end.Trip, Encode(end)))]);
-    }
-
-    /// <summary>
-    /// Looks again for ends that were not found: blocks below a snapshot come later.
-    /// </summary>
-    public void Tick(CancellationToken stop)
+    /// <summary>Looks again for missing ends, because the index fills its gaps later.</summary>
+    public void Tick()
     {
         if (_hasLost && ++_ticks % HandlerLimits.EndsSearchTicks == 0)
         {
-            Search(stop);
+            StoreMissedEnds();
         }
     }
 
@@ -114,11 +96,12 @@ internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, EndSearc
         // The block in which it leaves may still be on its way to the desks.
         return State.Trips.TryGetValue(id, out Trip? trip) ? ReservationMaking.Body(trip)
             : kept.End is { } end ? JsonSerializer.Deserialize(end, ReservationBody.Json)
-            : HasLeft(kept) ? new ReservationBody(
+            : !HasLeft(kept) ? null
+            : FindPast(kept) is { } past ? ReservationMaking.Body(past)
+            : new ReservationBody(
                 id,
                 ReservationState.Unknown,
-                [.. ReservationMaking.DecodeCodes(kept.Legs).Select(_ => "UNKNOWN")])
-            : null;
+                [.. ReservationMaking.DecodeCodes(kept.Legs).Select(_ => "UNKNOWN")]);
     }
 
     private void Note(Trip trip)
@@ -129,11 +112,32 @@ internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, EndSearc
         }
     }
 
-    private void Search(CancellationToken stop)
+    private void StoreMissedEnds()
     {
-        KeptReservation[] lost = [.. store.ReadOpenTrips().Where(HasLeft)];
-        _hasLost = lost.Length > 0;
-        search?.Begin(lost, stop);
+        Trip?[] lost = [.. store.ReadOpenTrips().Where(HasLeft).Select(FindPast)];
+        _hasLost = lost.Contains(null);
+        StoreEnds([.. lost.OfType<Trip>()]);
+    }
+
+    private void StoreEnds(Trip[] trips)
+    {
+        if (trips.Length > 0)
+        {
+            store.EndTrips([.. trips.Select(trip => (trip.Id, Encode(trip)))]);
+        }
+    }
+
+    private Trip? FindPast(KeptReservation kept)
+    {
+        try
+        {
+            return new HistoryView(State, history).Trip(kept.Trip!.Value)?.Trip;
+        }
+        catch (Exception damage) when (damage is SqliteException or StoreCorruptException)
+        {
+            // The index is only derived, so its damage must not stop the node.
+            return null;
+        }
     }
 
     /// <summary>
@@ -142,6 +146,6 @@ internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, EndSearc
     private bool HasLeft(KeptReservation kept) =>
         !State.Trips.ContainsKey(kept.Trip!.Value) && store.FindHeightSeen(kept) <= State.Height;
 
-    private static byte[] Encode(ReservationBody end) =>
-        JsonSerializer.SerializeToUtf8Bytes(end, ReservationBody.Json);
+    private static byte[] Encode(Trip trip) =>
+        JsonSerializer.SerializeToUtf8Bytes(ReservationMaking.Body(trip), ReservationBody.Json);
 }

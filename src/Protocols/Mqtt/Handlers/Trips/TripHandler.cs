@@ -244,7 +244,7 @@ internal sealed class TripHandler(
             _refusals[refused.Leg.Trip] = refused;
         }
 
-        if (effect is not TripHeld && TripFold.TripOf(effect) is { } id
+        if (effect is not TripHeld && HandlerLedger.TripOf(effect) is { } id
             && ledger.State().Trips.TryGetValue(id, out Trip? trip) && trip.Home == ledger.Self
             && !IsReasonAhead(trip))
         {
@@ -265,33 +265,30 @@ internal sealed class TripHandler(
         }
     }
 
-    /// <summary>
-    /// Blocks passed unseen: what they brought to trips stands in the state. For those that have
-    /// left it, see <see cref="OnEndsFound"/>.
-    /// </summary>
+    /// <summary>Settles the trips that were decided in blocks that the handlers skipped.</summary>
     public void OnSkipped()
     {
         LedgerState state = ledger.State();
-        foreach (TripId id in _waiting.Keys.ToArray())
+        foreach ((TripId id, WaitingRequest asked) in _waiting.ToArray())
         {
             if (state.Trips.TryGetValue(id, out Trip? trip))
             {
                 Settle(trip);
                 Tell(trip);
             }
+            else
+            {
+                FinishIfLeft(asked, id);
+            }
         }
     }
 
-    /// <summary>Ends that nobody here saw were looked up.</summary>
-    public void OnEndsFound()
+    private void FinishIfLeft(WaitingRequest asked, TripId id)
     {
-        foreach ((TripId id, WaitingRequest asked) in _waiting.ToArray())
+        if (store.FindReservation(id) is { } kept && own.FindEnd(kept) is { } end)
         {
-            if (store.FindReservation(id) is { } kept && own.FindEnd(kept) is { } end)
-            {
-                _waiting.Remove(id);
-                Finish(asked, Ended(asked, end));
-            }
+            _waiting.Remove(id);
+            Finish(asked, Ended(asked, end));
         }
     }
 

@@ -39,7 +39,7 @@ internal sealed class TripTimeline(HandlerLedger ledger, NodeStore store, Device
         }
 
         List<Placed> all = [];
-        bool isCut = AddLedger(all, id, place.Height, stop, out Asking? asked, out TripFold fold);
+        bool isCut = AddLedger(all, id, place.Height, stop, out Asking? asked, out TripState last);
         string[] own =
         [
             .. (asked?.Outcome == Outcome.Applied ? asked.Body.Legs : [])
@@ -55,7 +55,7 @@ internal sealed class TripTimeline(HandlerLedger ledger, NodeStore store, Device
             ledger.Self.Value,
             asked?.Home.Value ?? "",
             EnumNames.UpperSnake(
-                (ledger.State().Trips.GetValueOrDefault(id)?.State ?? fold.State).ToString()),
+                (ledger.State().Trips.GetValueOrDefault(id)?.State ?? last).ToString()),
             asked?.Outcome is { IsApplied: false } refused
                 ? ReasonMessages.Of(refused)
                 : null,
@@ -70,10 +70,12 @@ internal sealed class TripTimeline(HandlerLedger ledger, NodeStore store, Device
         long from,
         CancellationToken stop,
         out Asking? asked,
-        out TripFold fold)
+        out TripState state)
     {
         TripWatch watch = new(id);
-        (asked, fold) = (null, new TripFold(id, 0));
+
+        // A rejected proposal has no effects.
+        (asked, state) = (null, TripState.Refused);
         long height = from;
         long last = from + HandlerLimits.TimelineBlocksMax;
         while (height < last)
@@ -95,15 +97,11 @@ internal sealed class TripTimeline(HandlerLedger ledger, NodeStore store, Device
                         && said.Id.Digest == id.Digest)
                     {
                         asked = new Asking(content.Company, body, entry.Outcome!);
-                        fold = new TripFold(id, body.Legs.Length);
                     }
 
                     foreach (Effect effect in Entry.EffectsOf(entry.Entry))
                     {
-                        if (TripFold.TripOf(effect) == id)
-                        {
-                            fold.On(effect);
-                        }
+                        state = HandlerLedger.TripOf(effect) == id ? After(effect, state) : state;
                     }
                 }
             }
@@ -118,6 +116,17 @@ internal sealed class TripTimeline(HandlerLedger ledger, NodeStore store, Device
 
         return store.Chain.ReadBlock(height) is not null;
     }
+
+    private static TripState After(Effect effect, TripState before) => effect switch
+    {
+        TripWaits => TripState.Waiting,
+        TripHeld => TripState.Held,
+        TripConfirmed => TripState.Confirmed,
+        TripRefused => TripState.Refused,
+        TripExpired => TripState.Expired,
+        TripEnded ended => ended.End,
+        _ => before,
+    };
 
     private static Placed OfLedger(BlockView block, EntryView entry, string stage) => new(
         (block.Seal.Height, 0, entry.Index),
