@@ -49,7 +49,12 @@ internal sealed class LocalLedger : IDisposable
             rules, WallNow, Simulated: true);
         State = LedgerState.FromGenesis(
             new Genesis(draft, [.. founders.Select(each => each.Key.Sign(draft.SignedMessage()))]));
-        Desk = new(company, () => State, Now, SubmitOfDeskAsync, FollowAsync, _wall);
+        Desk = new(company, () => State, Now, SubmitOfDeskAsync, FollowAsync, _wall)
+        {
+            Prepare = body => Prepare(company, body),
+            SubmitPrepared = SubmitPreparedAsync,
+            FindOutcome = FindOutcome,
+        };
     }
 
     public LedgerState State { get; private set; }
@@ -105,18 +110,34 @@ internal sealed class LocalLedger : IDisposable
 
     public Submission Submit(Body body) => Submit(Desk.Self, body);
 
-    public Submission Submit(CompanyId sender, Body body)
+    public Submission Submit(CompanyId sender, Body body) => Submit(() => Prepare(sender, body));
+
+    /// <summary>Makes a block of a prepared transaction, unless it is used or too old.</summary>
+    public Submission Submit(Transaction prepared) => Submit(() => prepared);
+
+    public Transaction Prepare(CompanyId sender, Body body) => new(
+        State.Network, sender, 0, Interlocked.Increment(ref _number),
+        NextTime().Plus(LedgerClient.Validity * State.Clock.Factor), body);
+
+    private Timestamp NextTime() => Now() > State.Time ? Now() : new(State.Time.UnixMs + 1);
+
+    private Submission Submit(Func<Transaction> prepare)
     {
         TaskCompletionSource moved;
         TransactionEntry entry;
         SignedTransaction signed;
         lock (_gate)
         {
-            Timestamp time = Now() > State.Time ? Now() : new Timestamp(State.Time.UnixMs + 1);
-            Transaction content = new(
-                State.Network, sender, 0, ++_number, time.Plus(TimeSpan.FromMinutes(1)), body);
+            Transaction content = prepare();
+            Timestamp time = NextTime();
             signed = SignedTransaction.Sign(
-                content, (sender == Desk.Self ? _identity : _otherIdentity).Sign);
+                content, (content.Company == Desk.Self ? _identity : _otherIdentity).Sign);
+            Lane lane = State.Lanes.GetValueOrDefault(new(content.Company, 0), Lane.Unused);
+            if (content.ValidUntil < time || !lane.IsFree(content.Number))
+            {
+                return new Submission(signed.Id, null, "it is used or too old");
+            }
+
             AppliedBlock block = BlockExecution.Build(
                 State, [signed], time, Desk.Self, State.Height == 0 ? null : [1], Ed25519.Verify);
             entry = block.Entries.OfType<TransactionEntry>().Single();
@@ -124,7 +145,7 @@ internal sealed class LocalLedger : IDisposable
             _blocks.Add(block);
             if (entry.Outcome == Outcome.Applied)
             {
-                _applied.Add(body);
+                _applied.Add(content.Body);
             }
 
             moved = _moved;
@@ -201,6 +222,17 @@ internal sealed class LocalLedger : IDisposable
         await Delay(body).WaitAsync(ct);
         return Submit(body);
     }
+
+    private async Task<Submission> SubmitPreparedAsync(Transaction prepared, CancellationToken ct)
+    {
+        await Delay(prepared.Body).WaitAsync(ct);
+        return Submit(prepared);
+    }
+
+    private Outcome? FindOutcome(TransactionId id) => Blocks
+        .Where(block => block.Transactions.Any(each => each?.Id == id))
+        .Select(block => block.Entries.OfType<TransactionEntry>().Single().Outcome)
+        .FirstOrDefault();
 
     private async IAsyncEnumerable<AppliedBlock> FollowAsync(
         long after, [EnumeratorCancellation] CancellationToken ct)

@@ -60,7 +60,11 @@ internal sealed class Traffic(TestClock clock, long seed, TimeSpan unit)
     public HandlerLedger Delay(HandlerLedger ledger) => ledger with
     {
         // A transaction that is on its way arrives even if its sender stops.
-        Submit = (body, ct) => SubmitAsync(ledger, body).WaitAsync(ct),
+        Submit = (body, ct) =>
+            SubmitAsync(ledger, () => ledger.Submit(body, CancellationToken.None)).WaitAsync(ct),
+        SubmitPrepared = (each, ct) =>
+            SubmitAsync(ledger, () => ledger.SubmitPrepared(each, CancellationToken.None))
+                .WaitAsync(ct),
         Follow = (after, ct) => FollowAsync(ledger, after, ct),
     };
 
@@ -124,10 +128,10 @@ internal sealed class Traffic(TestClock clock, long seed, TimeSpan unit)
         }
     }
 
-    private async Task<Submission> SubmitAsync(HandlerLedger ledger, Body body)
+    private async Task<Submission> SubmitAsync(HandlerLedger ledger, Func<Task<Submission>> submit)
     {
         await CarryAsync($"transaction of {ledger.Self}");
-        Submission result = await ledger.Submit(body, CancellationToken.None);
+        Submission result = await submit();
         await CarryAsync($"result for {ledger.Self}");
         return result;
     }

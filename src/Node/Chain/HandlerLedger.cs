@@ -3,6 +3,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain.Locations;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
+using Tomada.Replication;
 
 namespace Tomada.Node.Chain;
 
@@ -14,6 +15,16 @@ public sealed record Submission(TransactionId Id, Outcome? Outcome, string? Why)
 {
     /// <summary>Whether it made a rule throw, so that an early retry is pointless.</summary>
     public bool HasFailed { get; init; }
+
+    /// <summary>Whether it has no outcome, although a block may include it.</summary>
+    public bool IsUndecided { get; init; }
+
+    internal static Submission Of(TransactionResult end) =>
+        new(end.Id, end.Outcome, end.IsApplied ? null : end.Explain())
+        {
+            HasFailed = end.HasFailed,
+            IsUndecided = end.End == TransactionEnd.Undecided,
+        };
 }
 
 /// <summary>What handlers need from the ledger: its state, its clock and submission.</summary>
@@ -31,6 +42,16 @@ public sealed record HandlerLedger(
     Func<long, CancellationToken, IAsyncEnumerable<AppliedBlock>> Follow,
     TimeProvider Wall)
 {
+    /// <summary>Numbers a transaction, so that it can be stored before it is submitted.</summary>
+    internal Func<Body, Transaction> Prepare { get; init; } = null!;
+
+    /// <summary>Submits a prepared transaction, or waits for it if it is pending.</summary>
+    internal Func<Transaction, CancellationToken, Task<Submission>> SubmitPrepared { get; init; } =
+        null!;
+
+    /// <summary>Returns a transaction's outcome, or null if no stored block has it.</summary>
+    internal Func<TransactionId, Outcome?> FindOutcome { get; init; } = _ => null;
+
     /// <summary>Delivers the blocks that wait for their batch to all followers now.</summary>
     public Action WakeFollowers { get; init; } = () => { };
 
@@ -57,21 +78,16 @@ public sealed record HandlerLedger(
         client.Self,
         () => client.State,
         client.Now,
-        async (body, ct) =>
-        {
-            // A car must not be told no while its trip may still be held, or grow. Every other duty
-            // is read from the state again, and done again where it is still owed.
-            TransactionResult end = await (body is ProposeTrip or ExtendLeg
-                ? client.SubmitUntilCertainAsync(body, ct)
-                : client.SubmitAutomaticAsync(body, ct)).ConfigureAwait(false);
-            return new Submission(end.Id, end.Outcome, end.IsApplied ? null : end.Explain())
-            {
-                HasFailed = end.HasFailed,
-            };
-        },
+        // A driver must not be told no while the trip may still be held, or grow. Every other duty
+        // is read from the state again, and done again where it is still owed.
+        async (body, ct) => Submission.Of(await (body is ProposeTrip or ExtendLeg
+            ? client.SubmitUntilCertainAsync(body, ct)
+            : client.SubmitAutomaticAsync(body, ct))),
         client.FollowAsync,
         client.Wall)
     {
+        Prepare = client.Prepare,
+        SubmitPrepared = async (each, ct) => Submission.Of(await client.SubmitAsync(each, ct)),
         WakeFollowers = client.Followers.Raise,
         Locations = _ => client.Locations.Read().Index,
         Archive = client.Archive,
@@ -102,7 +118,6 @@ public sealed record HandlerLedger(
     /// <summary>Returns the trip that an effect changes; null if there is none.</summary>
     public static TripId? TripOf(Effect effect) => effect switch
     {
-        TripWaits each => each.Trip,
         TripHeld each => each.Trip,
         TripConfirmed each => each.Trip,
         TripRefused each => each.Leg.Trip,

@@ -220,6 +220,18 @@ public sealed class LedgerClient
     public Task<TransactionResult> SubmitUntilCertainAsync(Body body, CancellationToken stop) =>
         SubmitAsync(body, Timeout.InfiniteTimeSpan, mayWait: false, null, stop);
 
+    /// <summary>Submits a transaction from <see cref="Prepare"/>, even that of an earlier process.
+    /// Only one caller at a time may wait for it.</summary>
+    internal Task<TransactionResult> SubmitAsync(Transaction prepared, CancellationToken stop)
+    {
+        lock (_signing)
+        {
+            _lastNumber = Math.Max(_lastNumber, prepared.Number);
+        }
+
+        return SubmitOneAsync(prepared.Body, Patience, mayWait: false, null, stop, prepared);
+    }
+
     // A session's readings are submitted one after another, so a backlog of them must not wait.
     private bool MayWait(Body body) => SharesBlocks && RoutineTransactions.Includes(body)
         && !(body is ReportMeter meter && Now().Since(meter.Reading.At) > LateReading)
@@ -251,7 +263,7 @@ public sealed class LedgerClient
 
     private async Task<TransactionResult> SubmitOneAsync(
         Body body, TimeSpan patience, bool mayWait, Action<TransactionId>? beforeQueued,
-        CancellationToken stop)
+        CancellationToken stop, Transaction? prepared = null)
     {
         if (WhyPaused() is { } why)
         {
@@ -272,7 +284,7 @@ public sealed class LedgerClient
         TaskCompletionSource<TransactionResult> end =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
         Offers.Note(body);
-        UnsignedTransaction transaction = Make(body);
+        UnsignedTransaction transaction = new(prepared ?? Prepare(body));
         beforeQueued?.Invoke(transaction.Id);
         _waiting[transaction.Id] = end;
         Interlocked.Increment(ref _waitingCount);
@@ -426,7 +438,8 @@ public sealed class LedgerClient
             ? SignedTransaction.SignTogether(waiting, _sign)
             : [.. waiting.Select(each => SignedTransaction.Sign(each, _sign))];
 
-    private UnsignedTransaction Make(Body body)
+    /// <summary>Gives a transaction its number and its validity.</summary>
+    internal Transaction Prepare(Body body)
     {
         LedgerState state = State;
         // Blocks still being downloaded may use sequence numbers that a lost disk has forgotten.
@@ -440,8 +453,7 @@ public sealed class LedgerClient
 
         Timestamp validUntil = new(Math.Max(Now().UnixMs, state.Time.UnixMs)
             + ((long)Validity.TotalMilliseconds * state.Clock.Factor));
-        return new UnsignedTransaction(
-            new Transaction(state.Network, Self, Lane, number, validUntil, body));
+        return new Transaction(state.Network, Self, Lane, number, validUntil, body);
     }
 
     private static TaskCompletionSource NewSignal() =>

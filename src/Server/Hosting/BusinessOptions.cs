@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -37,6 +38,9 @@ internal sealed record BusinessOptions
     public required HealthSources Health { get; init; }
 
     public required ILoggerFactory Logs { get; init; }
+
+    /// <summary>Returns the members whose nodes do not respond.</summary>
+    public Func<ImmutableSortedSet<CompanyId>> Unreachable { get; init; } = () => [];
 
     public int CardsMax { get; init; } = CardLimits.CardsMax;
 

@@ -19,6 +19,7 @@ using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Emsp.Cdrs;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sqlite;
@@ -56,6 +57,8 @@ internal sealed class BusinessServices : IAsyncDisposable
     public CreditIssuer Credits { get; private set; } = null!;
 
     public EmspService Emsp { get; private set; } = null!;
+
+    public TripService Trips => field ??= new(Ledger, _options.Unreachable);
 
     public CpoService Cpo { get; private set; } = null!;
 
@@ -123,6 +126,7 @@ internal sealed class BusinessServices : IAsyncDisposable
             Logger = _options.Logs.CreateLogger<DeviceHandlers>(),
             Cpo = Cpo,
             Emsp = Emsp,
+            Trips = Trips,
             SignedValues = SignedValues,
         };
         Devices = await DeviceHandlers.StartAsync(configure(wired), Tasks.Stopping);

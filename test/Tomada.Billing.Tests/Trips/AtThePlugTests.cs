@@ -4,6 +4,7 @@ using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
 namespace Tomada.Billing.Tests.Trips;
@@ -65,7 +66,7 @@ public sealed class AtThePlugTests
         Assert.Equal((ReplyCode.Occupied, $"{TripWorld.Evse} is reserved until {next.Until}"), no);
 
         ReserveRequest? given =
-            ChargingNow.Make(state, next.From.Plus(-HandlerLimits.NowAtLeast), asked, out _);
+            ChargingNow.Make(state, next.From.Plus(-EmspLimits.NowAtLeast), asked, out _);
         Assert.Equal(next.From, Assert.Single(given!.Legs).Window.Until);
     }
 

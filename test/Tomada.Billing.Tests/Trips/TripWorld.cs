@@ -119,6 +119,15 @@ internal sealed class TripWorld : IAsyncDisposable
         return world;
     }
 
+    /// <summary>Stops the node at once, lets things happen, and starts it on its data.</summary>
+    public async Task RestartNodeAsync(Func<NodeStore, Task> meanwhile)
+    {
+        _broker = null;
+        await _node.DisposeAsync();
+        await meanwhile(_store);
+        await StartNodeAsync(withRoads: false);
+    }
+
     /// <summary>Waits until the car tells of something of this kind.</summary>
     public async Task<T> CarEventAsync<T>()
         where T : CarEvent

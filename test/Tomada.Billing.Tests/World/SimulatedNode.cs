@@ -29,6 +29,7 @@ internal sealed class SimulatedNode : IAsyncDisposable
         {
             Self = self,
             Submit = (body, _) => Task.FromResult(shared.Submit(self, body)),
+            Prepare = body => shared.Prepare(self, body),
         });
         _node = new(Store, ledger, isCpo ? shared.SignAsOther : shared.Sign, network.Time.Clock)
         {

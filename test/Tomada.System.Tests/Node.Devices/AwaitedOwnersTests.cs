@@ -4,6 +4,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Tests;
@@ -37,7 +38,7 @@ public sealed class AwaitedOwnersTests : IDisposable
         WaitingRequest? asked = null;
         AwaitedOwners owners = new(_ledger.Desk, world.Broker, _ => asked);
         owners.On(new TripHeld(Propose(), default));
-        _wall.Advance(HandlerLimits.OwnerAnswer);
+        _wall.Advance(EmspLimits.OwnerAnswer);
 
         // The node has just started, and the car has yet to ask again.
         owners.Work();

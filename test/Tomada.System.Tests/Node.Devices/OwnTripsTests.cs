@@ -80,9 +80,7 @@ public sealed class OwnTripsTests : IAsyncLifetime
         OwnTrips own = Own();
         own.Start(_ledger.State);
         KeptReservation kept = Keep(Confirm(1));
-        Digest first = LegRequest.HashSecret(_secret);
         int seen = Follow(own, 0);
-        Assert.Equal(kept.Trip, own.FindBySecret(first)!.Id);
         Assert.Null(own.FindEnd(kept));
 
         LetGo();
@@ -91,7 +89,6 @@ public sealed class OwnTripsTests : IAsyncLifetime
         Assert.Equal("CONFIRMED", own.FindEnd(kept)!.Legs[0]);
         Follow(own, seen);
         Assert.Equal("PARTIAL UNUSED", EndOf(own, kept));
-        Assert.Null(own.FindBySecret(first));
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
@@ -9,6 +10,7 @@ using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Tests;
@@ -20,7 +22,11 @@ public sealed class RequestHandlerTests : IDisposable
 
     private readonly FakeTimeProvider _wall = new(TimeProvider.System.GetUtcNow());
     private readonly LocalLedger _ledger;
-    private readonly List<Body> _submitted = [];
+    private readonly List<Transaction> _submitted = [];
+    private readonly Channel<HandlerInput> _inputs = Channel.CreateUnbounded<HandlerInput>();
+
+    // The transaction that makes a block on an idle ledger waits for this.
+    private readonly TaskCompletionSource _probe = new();
 
     private OwnTrips _own = null!;
     private TripHandler _trips = null!;
@@ -91,7 +97,7 @@ public sealed class RequestHandlerTests : IDisposable
         Assert.Null(world.Devices.FindReply(BrokerWorld.Car.User, id));
         _ledger.Submit(new CancelTrip(new TripId(Digest.Zero)));
         Ask(Desk(world), id);
-        Assert.Equal(ReplyCode.Expired, (await SaidAsync(car)).Code);
+        Assert.Equal(ReplyCode.Expired, (await FinalAsync(car)).Code);
         Assert.Single(_submitted);
     }
 
@@ -113,16 +119,12 @@ public sealed class RequestHandlerTests : IDisposable
         Assert.Equal(
             Outcome.Applied, _ledger.Submit(new AnswerLeg(new LegId(trip, 1), null)).Outcome);
         _wall.Advance(TimeSpan.FromHours(1));
-        RequestHandler next = Desk(world);
-        Ask(next, id);
-        Reply busy = await SaidAsync(car);
-        Assert.Equal(ReplyCode.Busy, busy.Code);
-        Assert.NotNull(busy.RetryAfterMs);
+        Ask(Desk(world), id);
+        Assert.Null(world.Devices.FindReply(BrokerWorld.Car.User, id)!.Reply);
 
         _behind = null;
-        Ask(next, id);
-        Assert.Equal(ReplyCode.Pending, (await SaidAsync(car)).Code);
-        Reply final = await SaidAsync(car);
+        _probe.SetResult();
+        Reply final = await FinalAsync(car);
         Assert.True(final.Ok, final.Why);
         Assert.Equal(trip, world.Devices.FindReservation(BrokerWorld.Car.User, id)!.Trip);
     }
@@ -157,24 +159,21 @@ public sealed class RequestHandlerTests : IDisposable
         Ask(Desk(world), id);
         Assert.Equal(ReplyCode.Pending, (await SaidAsync(car)).Code);
 
-        _wall.Advance(TimeSpan.FromMilliseconds(HandlerLimits.ProposalForgottenMs - 1_500));
+        _wall.Advance(LedgerClient.Validity);
+        long height = _ledger.State.Height;
         RequestHandler next = Desk(world);
         Ask(next, id);
-        Assert.Equal(1_500, (await SaidAsync(car)).RetryAfterMs);
-
-        _wall.Advance(TimeSpan.FromMilliseconds(1_500));
         for (int i = 0; i < 3; i++)
         {
             Ask(next, id);
-            Assert.Equal(ReplyCode.Busy, (await SaidAsync(car)).Code);
+            Assert.Equal(ReplyCode.Pending, (await SaidAsync(car)).Code);
         }
 
-        Assert.IsType<ProposeTrip>(_submitted[0]);
-        Assert.Equal(2, _submitted.Count);
-        Assert.NotEqual(Outcome.Applied, _ledger.Submit(_submitted[1]).Outcome);
-        Ask(next, id);
-        Assert.Equal(ReplyCode.Expired, (await SaidAsync(car)).Code);
-        Assert.Equal(2, _submitted.Count);
+        _probe.SetResult();
+        Assert.Equal(ReplyCode.Expired, (await FinalAsync(car)).Code);
+        Assert.IsType<ProposeTrip>(Assert.Single(_submitted).Body);
+        Assert.Equal(height + 1, _ledger.State.Height);
+        Assert.Empty(_ledger.Applied.OfType<CancelTrip>());
     }
 
     [Fact]
@@ -224,6 +223,16 @@ public sealed class RequestHandlerTests : IDisposable
         return reply;
     }
 
+    /// <summary>Passes a transaction's end to the handlers, and returns their final reply.
+    /// </summary>
+    private async Task<Reply> FinalAsync(TestClient car)
+    {
+        Assert.Equal(ReplyCode.Pending, (await SaidAsync(car)).Code);
+        HandlerInput end = await _inputs.Reader.ReadAsync(TestContext.Current.CancellationToken);
+        Assert.IsType<HandlerInput.Run>(end).Work();
+        return await SaidAsync(car);
+    }
+
     /// <summary>Asks for the EVSE from two hours after the ledger's beginning on.</summary>
     private void Ask(
         RequestHandler desk, MessageId id, TimeSpan? length = null, Timestamp? exp = null)
@@ -256,27 +265,29 @@ public sealed class RequestHandlerTests : IDisposable
     /// <summary>The desks of a process that has just started.</summary>
     private RequestHandler Desk(BrokerWorld world)
     {
+        _ledger.Delay = _ => _probe.Task;
         HandlerLedger ledger = _ledger.Desk with
         {
             State = () => _behind ?? _ledger.State,
 
             // Remembers what is submitted; nothing of it ends.
-            Submit = (body, ct) =>
+            SubmitPrepared = (transaction, ct) =>
             {
-                _submitted.Add(body);
+                _submitted.Add(transaction);
                 return new TaskCompletionSource<Submission>().Task.WaitAsync(ct);
             },
         };
         ReceiptHandler receipts = new(world.Broker, world.Devices, null);
         PlanHandler plans = new(ledger, null!, null, null, NullLogger.Instance);
-        Submitter submitter = new(ledger, (_, _) => ValueTask.CompletedTask);
+        TripService trips = new(ledger, () => _unreachable);
+        HandlerLoop loop = new(_inputs.Writer);
         _own = new OwnTrips(ledger, world.Devices, world.Store.History);
         _trips = new(
-            ledger, world.Broker, world.Devices, submitter, _wall, receipts,
-            new ReplanHandler(plans, (_, _) => default), _own, () => _unreachable);
+            ledger, world.Broker, world.Devices, trips, loop, _wall, receipts,
+            new ReplanHandler(plans, (_, _) => default), _own);
         return new RequestHandler(
             ledger, world.Broker, world.Devices, world.Registry, null!, _trips, plans, _wall,
             receipts, null!, null!, new ChangeHandler(
-                ledger, world.Broker, world.Devices, submitter, _wall, _own), _own);
+                ledger, world.Broker, world.Devices, trips, loop, _wall, _own), _own);
     }
 }

@@ -7,6 +7,7 @@ using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Keys;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 using Tomada.Replication;
 

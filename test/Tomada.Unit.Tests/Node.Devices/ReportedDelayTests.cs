@@ -5,6 +5,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Tests;

@@ -3,6 +3,8 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Tests;
@@ -30,7 +32,7 @@ public sealed class WaitMakingTests
             LedgerLimits.EnergyWhMax, digest, new Money(Money.AmountMax, Currency.Parse("BRL")),
             digest, LedgerLimits.ConnectorsMax);
         ImmutableArray<LegRequest> legs = [.. Enumerable.Repeat(leg, LegId.NumberMax)];
-        int others = (HandlerLimits.WaitingLegsMax / legs.Length) - 1;
+        int others = (EmspLimits.WaitingLegsMax / legs.Length) - 1;
         Transaction asked = new(
             digest, LedgerWorld.A, LedgerLimits.LaneMax, LedgerLimits.NumberMax,
             new Timestamp(LastMs),

@@ -115,6 +115,12 @@ public sealed class ChainStore
         return position < block.Entries.Length ? block.Entries[(int)position] : null;
     }
 
+    /// <summary>Returns a transaction's outcome, or null if no stored block has it.</summary>
+    public Outcome? FindOutcome(TransactionId id) =>
+        FindTransaction(id) is { } place && ReadEntry(place.Index) is { } bytes
+            ? ((TransactionEntry)Entry.Codec.Decode(bytes)).Outcome
+            : null;
+
     /// <summary>Where a transaction stands; null when no block holds it.</summary>
     public TransactionPlace? FindTransaction(TransactionId id) =>
         _waiting.Find(id) ?? _file.Read(connection => connection.Select<TransactionPlace?>(

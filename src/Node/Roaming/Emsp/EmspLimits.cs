@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Tomada.Node.Roaming.Emsp;
 
 /// <summary>Limits of the sessions that a company pays for as eMSP.</summary>
@@ -132,4 +134,37 @@ internal static class EmspLimits
 
     /// <summary>Time between two checks of an archived CDR that waits for signed values.</summary>
     public static TimeSpan SignedValuesWait { get; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// Time after which a car that waits for a reservation gets a reply that names the CPO that has
+    /// not responded. By then, a CPO has detected an unreachable station.
+    /// </summary>
+    public static TimeSpan OwnerAnswer { get; } = TimeSpan.FromSeconds(8);
+
+    /// <summary>
+    /// Maximum number of legs in all choices of a waiting trip. This many fit into one transaction
+    /// even with the longest IDs.
+    /// </summary>
+    public const int WaitingLegsMax = 176;
+
+    /// <summary>
+    /// Time allowed for a block to include a request to charge now. The window starts in the grid
+    /// slot that contains the end of this time.
+    /// </summary>
+    public static TimeSpan SoonDecided { get; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>
+    /// Minimum free time for a request to charge now. With less, the reply is OCCUPIED.
+    /// </summary>
+    public static TimeSpan NowAtLeast { get; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>Longest window for a request to charge now.</summary>
+    public static TimeSpan NowAtMost { get; } = TimeSpan.FromDays(1);
+
+    /// <summary>Timeout for the CPO's response to a request to charge now.</summary>
+    public static TimeSpan NowDecidedWithin { get; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>Extensions of a stop that are offered to a driver.</summary>
+    public static ImmutableArray<TimeSpan> MoreOffered { get; } =
+        [TimeSpan.FromMinutes(15), TimeSpan.FromMinutes(30), TimeSpan.FromHours(1)];
 }

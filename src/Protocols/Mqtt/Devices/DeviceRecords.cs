@@ -28,14 +28,3 @@ public sealed record KeptProof(string Device, CredentialKind Kind, byte[] Proof,
 /// <param name="BodyHash">Tells a repetition from another request with the same id.</param>
 /// <param name="Reply">The final reply's body in JSON; null while there is none.</param>
 public sealed record KeptReply(Digest BodyHash, byte[]? Reply);
-
-/// <summary>A reservation of a car: what only the home company knows of a trip.</summary>
-/// <param name="Device">kind/id.</param>
-/// <param name="Request">The reserve request.</param>
-/// <param name="Legs">The legs' secrets, a line of hexadecimal each.</param>
-/// <param name="Trip">The trip, once the ledger has taken the proposal.</param>
-/// <param name="End">
-/// How it ended, a <see cref="ReservationBody"/> in JSON, once it has left the ledger's state.
-/// </param>
-public sealed record KeptReservation(
-    string Device, MessageId Request, byte[] Legs, TripId? Trip, byte[]? End = null);

@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
+using Tomada.Ledger;
 using Tomada.Node.Devices.Rows;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
@@ -123,6 +124,30 @@ public sealed class DeviceStore
     /// </summary>
     public void PutReply(string device, MessageId id, KeptReply reply, Timestamp wallNow) =>
         Happen(ReplyRows.EventOf(device, id, reply, wallNow));
+
+    /// <summary>Stores an open request with its transaction, and with a new trip's secrets.
+    /// </summary>
+    public void PutRequest(
+        string device, Envelope request, Transaction transaction, byte[]? legs,
+        Timestamp wallNow) => _store.Write(db =>
+        {
+            MessageId id = request.Id;
+            Happen(db, ReplyRows.EventOf(device, id, new(request.BodyHash, null), wallNow));
+            byte[] bytes = Transaction.Codec.Encode(transaction);
+            _log.Write(db, new(device, EventTopic.Transaction + id, bytes));
+            if (legs is not null)
+            {
+                Happen(db, ReservationRows.EventOf(device, id, legs));
+            }
+
+            return true;
+        });
+
+    /// <summary>Returns a request's newest transaction. It is kept as long as the reply.</summary>
+    public Transaction? FindTransaction(string device, MessageId id) =>
+        ReadLog(EventTopic.Transaction + id).LastOrDefault(each => each.Device == device) is { } row
+            ? Transaction.Codec.Decode(row.Payload)
+            : null;
 
     /// <summary>Keeps the secrets of a trip before the ledger is asked for it.</summary>
     public void PutReservation(string device, MessageId id, byte[] legs) =>

@@ -41,7 +41,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly OwnTrips _own;
     private readonly TripHandler _trips;
     private readonly RequestHandler _requests;
-    private readonly ChangeHandler _changes;
     private readonly StationOrders _orders;
     private readonly CarNews _news;
     private readonly DeviceOrder _order;
@@ -82,13 +81,12 @@ public sealed class DeviceHandlers : IAsyncDisposable
         {
             AdHocLimits = options.Emsp.Spending.Present,
         };
-        BackendTrips = new BackendTrips(_ledger, Plans, _loop, options.Owners);
         _own = new OwnTrips(_ledger, store, options.Store.History);
         _trips = new TripHandler(
-            _ledger, broker, store, _submitter, options.Wall, _receipts,
-            new ReplanHandler(Plans, _inputs.Writer.WriteAsync), _own,
-            options.Owners?.Silent ?? (() => []), PlanOf);
-        _changes = new ChangeHandler(_ledger, broker, store, _submitter, options.Wall, _own);
+            _ledger, broker, store, options.Trips, _loop, options.Wall, _receipts,
+            new ReplanHandler(Plans, _inputs.Writer.WriteAsync), _own, PlanOf);
+        ChangeHandler changes =
+            new(_ledger, broker, store, options.Trips, _loop, options.Wall, _own);
         _orders = new StationOrders(_ledger, broker, _stations, _conflicts, options.Wall);
         _news = new CarNews(_ledger, broker, store, _trips, PlanOf);
         _drivers = new DriverHandler(
@@ -97,7 +95,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _ledger, options.Cpo, broker, store, _stations, _conflicts, _charging, _loop);
         _requests = new RequestHandler(
             _ledger, broker, store, registry, _stations, _trips, Plans, options.Wall,
-            _receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers, _adHoc,
+            _receipts, _conflicts, _orders, changes, _own, _order.BootOf, _drivers, _adHoc,
             PlanOf);
     }
 
@@ -109,9 +107,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
 
     /// <summary>The statuses of the company's EVSEs.</summary>
     internal EvseStatuses Statuses { get; }
-
-    /// <summary>Plans and prices the trips of the company's OCPI backends.</summary>
-    internal BackendTrips BackendTrips { get; }
 
     internal PlanHandler Plans { get; }
 
@@ -195,6 +190,18 @@ public sealed class DeviceHandlers : IAsyncDisposable
             ? Task.FromResult<IReadOnlyList<StationShown>>([])
             : _loop.RunAsync(Statuses.Describe, ct);
 
+    /// <summary>Plans a journey at list prices, for a caller that is not a car.</summary>
+    internal async Task<Reply> PlanAsync(PlanRequest request, CancellationToken ct)
+    {
+        TaskCompletionSource<Reply> plan = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        Reply? rejection = await _loop.RunAsync(
+            () => Plans.TryBegin(
+                Broker.NewId(), request, [], reply => Task.FromResult(plan.TrySetResult(reply)),
+                ct),
+            ct).ConfigureAwait(false);
+        return rejection ?? await plan.Task.WaitAsync(ct).ConfigureAwait(false);
+    }
+
     public async ValueTask DisposeAsync()
     {
         await Broker.DisposeAsync().ConfigureAwait(false);
@@ -272,8 +279,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
             case HandlerInput.Submitted ended:
                 _submitter.Ended(ended);
                 _stations.On(ended);
-                _trips.On(ended);
-                _changes.On(ended);
                 break;
             case HandlerInput.Run run:
                 run.Work();

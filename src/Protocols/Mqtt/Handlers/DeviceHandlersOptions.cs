@@ -8,6 +8,7 @@ using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -65,6 +66,8 @@ internal sealed record DeviceHandlersOptions
     public LiveAvailability? Owners { get; init; }
 
     public required EmspService Emsp { get; init; }
+
+    public required TripService Trips { get; init; }
 
     public required CpoService Cpo { get; init; }
 

@@ -1,5 +1,4 @@
 using Tomada.Charging;
-using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -14,13 +13,6 @@ internal sealed class Estimates(LedgerState state, RetailPlan? plan)
     // The planner asks for the same EVSE hundreds of times.
     private readonly Dictionary<(EvseId, TariffId?), RetailTariff> _known = [];
     private readonly Dictionary<(Digest, string, TimeWindow), List<TimeWindow>> _gaps = [];
-
-    /// <summary>Rejects a request at an EVSE whose price the plan does not accept.</summary>
-    public static Reply Excluded(MessageId id, EvseId evse) => new(
-        id, Ok: false, ReplyCode.Unavailable,
-        Why: $"the price per kWh at {evse} is above what the driver's plan covers; choose "
-            + "another EVSE",
-        Reason: "NOT_IN_PLAN");
 
     /// <summary>Prices energy that is charged evenly; null if the plan excludes the EVSE.</summary>
     public Money? At(EvseId evse, TimeWindow charging, long energyWh, TariffId? connector = null)

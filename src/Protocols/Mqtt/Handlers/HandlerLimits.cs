@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Tomada.DeviceApi;
-using Tomada.Node.Chain;
 
 namespace Tomada.Node.Handlers;
 
@@ -83,12 +81,6 @@ public static class HandlerLimits
     public static TimeSpan HoldAnswer { get; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Time after which a car that waits for a reservation gets a reply that names the CPO that has
-    /// not responded. By then, a CPO has detected an unreachable station.
-    /// </summary>
-    public static TimeSpan OwnerAnswer { get; } = TimeSpan.FromSeconds(8);
-
-    /// <summary>
     /// Extra time for stations to respond after the node starts, equal to their longest reconnect
     /// delay. A restart would otherwise reject trips.
     /// </summary>
@@ -121,57 +113,17 @@ public static class HandlerLimits
     /// </summary>
     public const int UntoldMax = 1_000;
 
-    /// <summary>
-    /// Maximum number of legs in all choices of a waiting trip. This many fit into one transaction
-    /// even with the longest IDs.
-    /// </summary>
-    public const int WaitingLegsMax = 176;
-
     /// <summary>Retry delay in a BUSY reply to a plan request.</summary>
     public static TimeSpan PlanRetry { get; } = TimeSpan.FromSeconds(1);
-
-    /// <summary>
-    /// Time after which a trip proposal from before a restart can have no result: its validity,
-    /// doubled for clock differences and blocks in transit.
-    /// </summary>
-    public static readonly long ProposalForgottenMs =
-        2 * (long)LedgerClient.Validity.TotalMilliseconds;
-
-    /// <summary>
-    /// Time after which no block can include a trip proposal from before a restart: its validity,
-    /// plus half for clock differences.
-    /// </summary>
-    public static readonly long ProposalTakenMs = ProposalForgottenMs * 3 / 4;
 
     /// <summary>
     /// Retry delay for a request that the node cannot answer until it has caught up.
     /// </summary>
     public static TimeSpan BehindRetry { get; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>
-    /// Time allowed for a block to include a request to charge now. The window starts in the grid
-    /// slot that contains the end of this time.
-    /// </summary>
-    public static TimeSpan SoonDecided { get; } = TimeSpan.FromSeconds(2);
-
-    /// <summary>
-    /// Minimum free time for a request to charge now. With less, the reply is OCCUPIED.
-    /// </summary>
-    public static TimeSpan NowAtLeast { get; } = TimeSpan.FromMinutes(2);
-
-    /// <summary>Longest window for a request to charge now.</summary>
-    public static TimeSpan NowAtMost { get; } = TimeSpan.FromDays(1);
-
     /// <summary>How long a driver who is running late may have to wait at a moved stop. If no EVSE
     /// there is free by then, no stop is moved.</summary>
     public static TimeSpan LateWaitMax { get; } = TimeSpan.FromHours(2);
-
-    /// <summary>Extensions of a stop that are offered to a driver.</summary>
-    public static ImmutableArray<TimeSpan> MoreOffered { get; } =
-        [TimeSpan.FromMinutes(15), TimeSpan.FromMinutes(30), TimeSpan.FromHours(1)];
-
-    /// <summary>Timeout for the CPO's response to a request to charge now.</summary>
-    public static TimeSpan NowDecidedWithin { get; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Blocks that are read for one trip timeline, starting at the proposal.</summary>
     public const int TimelineBlocksMax = 200_000;

@@ -19,6 +19,16 @@ internal sealed class HandlerLoop(ChannelWriter<HandlerInput> inputs)
         return await result.Task.WaitAsync(ct).ConfigureAwait(false);
     }
 
+    /// <summary>Passes a task's result to a function on the loop.</summary>
+    public void Continue<T>(Task<T> task, Action<T> take, CancellationToken ct) => Spawn(
+        async () =>
+        {
+            T result = await task.ConfigureAwait(false);
+            await inputs.WriteAsync(new HandlerInput.Run(() => take(result)), ct)
+                .ConfigureAwait(false);
+        },
+        ct);
+
     /// <summary>Starts work beside the loop. An exception is a defect and stops the node.</summary>
     public void Spawn(Func<Task> work, CancellationToken ct)
     {

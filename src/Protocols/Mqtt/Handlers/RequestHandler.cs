@@ -9,6 +9,7 @@ using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers;
@@ -77,8 +78,11 @@ internal sealed class RequestHandler(
         {
             Send(message, op, JsonSerializer.Deserialize(bytes, Reply.Json)!);
         }
-        else if (op is RequestOp.Cancel or RequestOp.Snooze or RequestOp.Extend
-            or RequestOp.Start or RequestOp.Stop)
+        else if (op is RequestOp.Cancel or RequestOp.Snooze or RequestOp.Extend)
+        {
+            changes.OnRepeated(message, () => Take(message, op, ct), ct);
+        }
+        else if (op is RequestOp.Start or RequestOp.Stop)
         {
             // What is done already is found done: it can be asked again.
             Take(message, op, ct);

@@ -1,5 +1,3 @@
-using Tomada.Node.Chain;
-
 namespace Tomada.Node.Ocpi.Bookings;
 
 /// <summary>Limits of the bookings, trips and reservations of an eMSP's backend.</summary>
@@ -29,9 +27,6 @@ public static class BookingLimits
     /// </summary>
     public const int SubmissionsMax = 1_024;
 
-    /// <summary>Time for which a transaction can wait to be submitted.</summary>
-    public static TimeSpan QueueTime { get; } = TimeSpan.FromSeconds(10);
-
     /// <summary>
     /// How long a booking request waits for the decision. After that, the response is PENDING.
     /// </summary>
@@ -51,11 +46,8 @@ public static class BookingLimits
     /// <summary>Time for a block to include a booking that starts now.</summary>
     public static TimeSpan StartMargin { get; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>
-    /// Time after which no block can include a submitted transaction: its validity, plus half for
-    /// the queue and for clock differences.
-    /// </summary>
-    public static TimeSpan SubmissionExpiry { get; } = LedgerClient.Validity * 1.5;
+    /// <summary>Interval at which a reservation that waits for the ledger is checked.</summary>
+    public static TimeSpan Recheck { get; } = TimeSpan.FromSeconds(90);
 
     /// <summary>Interval at which the node looks for no-show fees that it missed while it was down.
     /// </summary>

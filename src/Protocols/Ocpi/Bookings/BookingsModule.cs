@@ -5,8 +5,8 @@ using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
@@ -27,15 +27,15 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
     private EmspService? _emsp;
 
     public BookingsModule(
-        OcpiContext context, SessionsConfig config, ITripServices trips,
+        OcpiContext context, SessionsConfig config, TripService trips, PlanJourney plan,
         Func<HistoryView> readHistory)
     {
         (_context, _readHistory) = (context, readHistory);
         _locations = new BookingLocations(context);
-        Service = new ReservationService(context, readHistory, () => trips.WhyNoQuorum());
+        Service = new ReservationService(context, readHistory, trips);
         Service.Changed += Mark;
         ReservationRequests requests = new(context, Service, config, trips);
-        Commands = new ReserveCommands(context, Service, requests, trips);
+        Commands = new ReserveCommands(context, Service, requests);
         context.Outbox.Register(OutboxKind, SendAsync);
         context.Outbox.Register(BookingLocations.OutboxKind, _locations.SendAsync);
         context.Outbox.Register(ReserveCommands.OutboxKind, Commands.SendAsync);
@@ -50,7 +50,7 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
         MapBookings(
             HttpMethod.Get, Locations + "/{id}/{calendar_id}", ObjectKind.Calendar,
             _locations.GetAsync);
-        MapTrips(HttpMethod.Post, "plans", new TripPlans(context, trips).PostAsync);
+        MapTrips(HttpMethod.Post, "plans", new TripPlans(context, plan).PostAsync);
         MapTrips(HttpMethod.Post, "trips", routes.PostTripAsync);
         MapTrips(HttpMethod.Get, "trips/{trip_id}", routes.GetTripAsync);
     }
@@ -61,11 +61,11 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
 
     /// <summary>Creates the module, and lets the backend's cards and commands reach it.</summary>
     public static BookingsModule Create(
-        OcpiContext context, EmspModule emsp, EmspService service, ITripServices trips,
-        Func<HistoryView> readHistory)
+        OcpiContext context, EmspModule emsp, EmspService service, TripService trips,
+        PlanJourney plan, Func<HistoryView> readHistory)
     {
         BookingsModule module =
-            new(context, service.Config, trips, readHistory) { _emsp = service };
+            new(context, service.Config, trips, plan, readHistory) { _emsp = service };
         service.AddLegSource(module.FindLeg);
         emsp.Commands.Handle("RESERVE_NOW", module.Commands.ReserveAsync);
         emsp.Commands.Handle("CANCEL_RESERVATION", module.Commands.CancelAsync);
@@ -152,7 +152,7 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
         foreach (long number in open)
         {
             while (await Service.WaitAsync(
-                number, IsSettled, Service.WallNow.Plus(BookingLimits.SubmissionExpiry), ct)
+                number, IsSettled, Service.WallNow.Plus(BookingLimits.Recheck), ct)
                 is { } row && !IsSettled(row.Value))
             {
                 ct.ThrowIfCancellationRequested();

@@ -92,6 +92,7 @@ internal sealed record ReservedStop(
 /// <param name="Message">Why the latest request was not accepted.</param>
 /// <param name="Cause">A CommandResultType, if this stop caused that rejection.</param>
 /// <param name="Broken">Why the CPO failed to honor it.</param>
+/// <param name="Transaction">The transaction of the pending change or cancellation.</param>
 internal sealed record Reservation(
     string Id,
     ReservationKind Kind,
@@ -104,7 +105,8 @@ internal sealed record Reservation(
     string? TripId = null,
     string? Message = null,
     string? Cause = null,
-    BreakReason? Broken = null)
+    BreakReason? Broken = null,
+    Transaction? Transaction = null)
 {
     public static Codec<Reservation> Codec { get; } = RecordCodec<Reservation>.Versioned(1)
         .Field(1, "id", x => x.Id, Codecs.Text(1, 256))
@@ -120,7 +122,8 @@ internal sealed record Reservation(
         .Optional(9, "tripId", x => x.TripId, Codecs.Text(1, 256))
         .Optional(10, "message", x => x.Message, Codecs.Text(1, 8_192))
         .Optional(11, "cause", x => x.Cause, Codecs.Text(1, 64))
-        .OptionalValue(12, "broken", x => x.Broken, Codecs.Enum<BreakReason>());
+        .OptionalValue(12, "broken", x => x.Broken, Codecs.Enum<BreakReason>())
+        .Optional(13, "transaction", x => x.Transaction, Transaction.Codec);
 
     /// <summary>Whether it can still be changed or canceled.</summary>
     public bool IsOpen => Status is BookingStatus.Pending or BookingStatus.Reserved;
@@ -163,6 +166,7 @@ internal sealed record Reservation(
     public Reservation Decide(bool isCancellation, RequestStatus status) => this with
     {
         RetryAt = null,
+        Transaction = null,
         Requests =
         [
             .. Requests.Select(each =>

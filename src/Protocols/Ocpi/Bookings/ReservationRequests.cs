@@ -9,8 +9,8 @@ using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Bookings;
@@ -42,7 +42,7 @@ internal sealed record WantedStop(
 /// database run inside a write, and return the numbers of the reservations.
 /// </summary>
 internal sealed class ReservationRequests(
-    OcpiContext context, ReservationService service, SessionsConfig config, ITripServices trips)
+    OcpiContext context, ReservationService service, SessionsConfig config, TripService trips)
 {
     /// <summary>Returns a request as the text that is stored.</summary>
     public static string Encode(OcpiFields request)
@@ -84,7 +84,7 @@ internal sealed class ReservationRequests(
         SqliteConnection db, LedgerState state, ReservationKind kind, string? tripId,
         params ImmutableArray<WantedStop> wanted)
     {
-        (ProposeTrip proposal, ImmutableArray<ReservedStop> stops) = Price(state, wanted, null);
+        (Transaction proposal, ImmutableArray<ReservedStop> stops) = Price(state, wanted, null);
         ReservationRows.TrimRejected(db, wanted[0].Use.Connection);
         ImmutableArray<long> numbers =
         [
@@ -92,12 +92,13 @@ internal sealed class ReservationRequests(
             {
                 Reservation value = new(
                     each.Id, kind, BookingStatus.Pending, stop, [Receive(each.Json)], stop,
-                    RetryAt: service.WallNow.Plus(BookingLimits.SubmissionExpiry), TripId: tripId);
+                    RetryAt: service.WallNow.Plus(BookingLimits.Recheck), TripId: tripId,
+                    Transaction: proposal);
                 return service.Update(
                     db, new ReservationRow(0, each.Use.Connection, default, value), value);
             }),
         ];
-        service.Submit(proposal, numbers);
+        service.Submit(numbers[0], proposal);
         return numbers;
     }
 
@@ -133,13 +134,14 @@ internal sealed class ReservationRequests(
                     + "connector, choose another EVSE, or cancel and book again.");
         }
 
-        (ProposeTrip proposal, ImmutableArray<ReservedStop> stops) =
+        (Transaction proposal, ImmutableArray<ReservedStop> stops) =
             Price(state, [wanted], row.Value.Stop.Leg);
-        service.Submit(proposal, row.Number);
+        service.Submit(row.Number, proposal);
         return service.Update(db, row, row.Value.Add(Receive(wanted.Json)) with
         {
             Change = stops[0],
-            RetryAt = service.WallNow.Plus(BookingLimits.SubmissionExpiry),
+            Transaction = proposal,
+            RetryAt = service.WallNow.Plus(BookingLimits.Recheck),
         });
     }
 
@@ -163,17 +165,7 @@ internal sealed class ReservationRequests(
             return Decline(db, row, wanted.Json, "The CPO has no price for the added time.");
         }
 
-        if (trips.Extend(state, id, leg, wanted.Window.Until, EnergyOf(wanted))
-            is { } more)
-        {
-            terms = terms with
-            {
-                Window = terms.Window with { Until = more.Until },
-                EnergyWh = more.EnergyWh,
-                PriceCap = more.PriceCap,
-            };
-        }
-
+        terms = Extending.Lengthen(state, id, leg, wanted.Window.Until, EnergyOf(wanted));
         return service.Update(db, row, row.Value.Add(Receive(wanted.Json)) with
         {
             Change = Describe(wanted, terms, stop.Secret) with { Leg = id },
@@ -219,20 +211,16 @@ internal sealed class ReservationRequests(
         wanted.Json, wanted.Evse.Location, terms, secret, wanted.Use, wanted.IsUntilFull, null,
         wanted.ExpiresAt);
 
-    private (ProposeTrip Proposal, ImmutableArray<ReservedStop> Stops) Price(
+    private (Transaction Proposal, ImmutableArray<ReservedStop> Stops) Price(
         LedgerState state, ImmutableArray<WantedStop> wanted, LegId? replaced)
     {
         ImmutableArray<byte[]> secrets =
             [.. wanted.Select(_ => RandomNumberGenerator.GetBytes(Digest.Size))];
-        ProposeTrip proposal = trips.Propose(
-            state,
-            [.. wanted.Select(each =>
-                new LegBody(each.Evse.Evse, each.Window, EnergyOf(each), each.Use.Connector))],
-            secrets,
-            replaced);
-        return (
-            proposal,
-            [.. wanted.Select((each, i) => Describe(each, proposal.Legs[i], secrets[i]))]);
+        ReserveRequest request = new([.. wanted.Select(each =>
+            new LegBody(each.Evse.Evse, each.Window, EnergyOf(each), each.Use.Connector))]);
+        (Transaction proposal, ImmutableArray<LegRequest> legs) = trips.Propose(
+            state, request, secrets, replaced is { } old ? (old.Trip, old.Number) : null);
+        return (proposal, [.. wanted.Select((each, i) => Describe(each, legs[i], secrets[i]))]);
     }
 
     private long EnergyOf(WantedStop wanted)

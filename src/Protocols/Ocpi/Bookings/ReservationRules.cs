@@ -169,15 +169,7 @@ internal sealed class ReservationRules(
     {
         if (change.Leg is not { } id)
         {
-            // Only a later block proves that the proposal can no longer enter one.
-            Timestamp submittedAt = reservation.Requests
-                .Last(each => each is { Status: RequestStatus.Pending, IsCancellation: false })
-                .ReceivedAt;
-            return state.Clock.ToWall(state.Time) < submittedAt.Plus(BookingLimits.SubmissionExpiry)
-                ? reservation
-                : Decline(
-                    reservation, RequestStatus.Failed,
-                    "The request did not reach the ledger in time. Send a new request.");
+            return reservation;
         }
 
         if (findTrip(id.Trip)?.Trip is not { } trip)
@@ -225,7 +217,7 @@ internal sealed class ReservationRules(
 
         if (!HasLapsed(reservation.Stop))
         {
-            return reservation with { RetryAt = wallNow.Plus(BookingLimits.SubmissionExpiry) };
+            return reservation with { RetryAt = wallNow.Plus(BookingLimits.Recheck) };
         }
 
         const string Message = "The node was away when the reservation ended. Check the CDRs.";

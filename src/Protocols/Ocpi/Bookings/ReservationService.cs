@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Threading.Channels;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
@@ -11,20 +11,20 @@ using Tomada.Primitives;
 namespace Tomada.Node.Ocpi.Bookings;
 
 /// <summary>
-/// Keeps the backends' reservations in step with the ledger. Each change is stored before its
-/// transaction is submitted, and its result is read from the ledger's state, so a restart at any
-/// moment loses nothing. The database's writes serialize all changes.
+/// Keeps the backends' reservations in step with the ledger. Each change is stored with its
+/// transaction before that is submitted, and its result is read from the ledger, so a restart at
+/// any moment loses nothing. The database's writes serialize all changes.
 /// </summary>
 internal sealed class ReservationService(
-    OcpiContext context, Func<HistoryView> readHistory, Func<string?> whyNoQuorum)
+    OcpiContext context, Func<HistoryView> readHistory, TripService trips)
 {
     private readonly Channel<Job> _jobs = Channel.CreateBounded<Job>(BookingLimits.SubmissionsMax);
     private readonly ConcurrentDictionary<long, TaskCompletionSource> _waiters = [];
+    private readonly ConcurrentDictionary<Digest, Job> _openJobs = [];
     private readonly long _startedAtMs = context.Clock.GetUtcNow().ToUnixTimeMilliseconds();
 
     // The newest state whose trips have been matched with their reservations.
     private volatile LedgerState? _state;
-    private int _openJobs;
 
     /// <summary>Raised inside a write, with the row before and after a visible change.</summary>
     public event Action<SqliteConnection, Reservation, ReservationRow>? Changed;
@@ -38,10 +38,9 @@ internal sealed class ReservationService(
     public long Update(SqliteConnection db, ReservationRow row, Reservation value) =>
         Update(db, row, value, null);
 
-    /// <summary>Submits the proposal of stored reservations once the write is on disk.</summary>
-    public void Submit(Body body, params ImmutableArray<long> numbers) =>
-        Database.AfterSync(() => Interlocked.Add(
-            ref _openJobs, _jobs.Writer.TryWrite(new Job(body, numbers, WallNow)) ? 1 : 0));
+    /// <summary>Submits a reservation's transaction once the write is on disk.</summary>
+    public void Submit(long number, Transaction transaction, bool isNew = true) => Enqueue(
+        new Job(number, new UnsignedTransaction(transaction).Id.Digest, transaction, isNew));
 
     /// <summary>Waits until a reservation meets a condition, or until a wall time.</summary>
     public async Task<ReservationRow?> WaitAsync(
@@ -79,8 +78,7 @@ internal sealed class ReservationService(
             context.Work.RunLoopAsync("bookings", follower.RunAsync, follower.CheckCaughtUp, ct),
             context.Work.RunEveryAsync("booking timers", BookingLimits.Tick, _ => WorkAsync(), ct),
             context.Work.RunLoopAsync(
-                "booking transactions", SubmitAllAsync, () => Volatile.Read(ref _openJobs) <= 0,
-                ct));
+                "booking transactions", SubmitAllAsync, () => _openJobs.IsEmpty, ct));
     }
 
     /// <summary>Takes the steps that are due, and deletes old reservations.</summary>
@@ -99,29 +97,24 @@ internal sealed class ReservationService(
         }
     }
 
-    private static Body? NextTransaction(Reservation value) => value switch
+    private Transaction? PrepareChange(Reservation value) => value switch
     {
-        { IsExtending: true, Change: { Leg: { } leg, Terms: var terms } } =>
-            new ExtendLeg(leg, terms.Window.Until, terms.EnergyWh, terms.PriceCap),
-
-        // An idle ledger makes no block that would prove a proposal lost. This one changes nothing.
-        { Change: { Leg: null } lost } => new CancelTrip(new TripId(lost.Terms.SecretHash)),
+        { IsExtending: true, Change: { Leg: { } leg } more } => trips.Extend(leg, more.Terms),
         { Change: null, IsOpen: true, Cancellation: not null, Stop.Leg: { } leg } =>
-            new CancelTrip(leg.Trip, leg.Number),
+            trips.Cancel(leg.Trip, leg.Number),
         _ => null,
     };
 
     private static byte[] EncodeVisible(Reservation value) =>
-        Reservation.Codec.Encode(value with { Change = null, RetryAt = null });
+        Reservation.Codec.Encode(value with { Change = null, RetryAt = null, Transaction = null });
 
     private long Update(
         SqliteConnection db, ReservationRow row, Reservation value, AppliedBlock? block)
     {
         Timestamp now = WallNow;
-        Body? next = null;
         if (AwaitsArchive(value.Stop.Leg) || AwaitsArchive(value.Change?.Leg))
         {
-            value = value with { RetryAt = now.Plus(BookingLimits.SubmissionExpiry) };
+            value = value with { RetryAt = now.Plus(BookingLimits.Recheck) };
         }
         else if (_state is { } state)
         {
@@ -133,22 +126,33 @@ internal sealed class ReservationService(
             value = rules.Follow(CancelIfUnanswered(value, now));
             if (value.DueAt <= now)
             {
-                next = NextTransaction(value);
-                bool isWaiting = next is not null || value.Change is not null;
-                value = value with
-                {
-                    RetryAt = isWaiting ? now.Plus(BookingLimits.SubmissionExpiry) : null,
-                };
+                value = Continue(row.Number, value, now);
             }
         }
 
-        long number = Save(db, row, value);
-        if (next is not null)
+        return Save(db, row, value);
+    }
+
+    /// <summary>Submits the transaction that a reservation needs, or resumes its stored one.
+    /// </summary>
+    private Reservation Continue(long number, Reservation value, Timestamp now)
+    {
+        Transaction? next = value.Transaction ?? PrepareChange(value);
+        if (next is not null && (next.Body is not ProposeTrip || value.Change is { Leg: null }))
         {
-            Submit(next, number);
+            Submit(number, next, isNew: value.Transaction is null);
+        }
+        else if (value.Change is { Leg: null, Terms.SecretHash: var hash })
+        {
+            Enqueue(new(number, hash, null, false) { RequestedAt = value.Requests[^1].ReceivedAt });
         }
 
-        return number;
+        bool isWaiting = next is not null || value.Change is not null;
+        return value with
+        {
+            Transaction = next,
+            RetryAt = isWaiting ? now.Plus(BookingLimits.Recheck) : null,
+        };
     }
 
     private long Save(SqliteConnection db, ReservationRow before, Reservation value)
@@ -156,7 +160,7 @@ internal sealed class ReservationService(
         bool isVisible = before.Number == 0
             || !EncodeVisible(value).AsSpan().SequenceEqual(EncodeVisible(before.Value));
         if (!isVisible && value.RetryAt == before.Value.RetryAt
-            && value.Change == before.Value.Change)
+            && value.Change == before.Value.Change && value.Transaction == before.Value.Transaction)
         {
             return before.Number;
         }
@@ -227,52 +231,40 @@ internal sealed class ReservationService(
     private async Task CatchUpAsync(LedgerState state, CancellationToken ct)
     {
         _state = null;
-        foreach (Trip[] trips in
+        foreach (Trip[] booked in
             state.Trips.Values.Where(IsBooked).Chunk(BookingLimits.BatchMax))
         {
-            await Database.WriteAsync(db => Match(db, trips));
+            await Database.WriteAsync(db => Match(db, booked));
         }
 
         _state = state;
         foreach (long[] numbers in
             Database.Read(db => ReservationRows.ListOpen(db)).Chunk(BookingLimits.BatchMax))
         {
-            // Cancellations and extensions can be submitted again at once. A proposal cannot.
-            await ChangeAsync(numbers, (value, _) =>
-                value is { Change: not null, IsExtending: false }
-                    ? value
-                    : value with { RetryAt = null });
+            await Database.WriteAsync(db => Array.ForEach(
+                numbers, number => Change(db, number, value => value with { RetryAt = null })));
         }
     }
 
     private async Task FollowAsync(AppliedBlock block, CancellationToken ct)
     {
-        Trip[] trips = [.. HandlerLedger.ListChangedTrips(block).Where(IsBooked)];
-        if (trips.Length == 0)
+        Trip[] booked = [.. HandlerLedger.ListChangedTrips(block).Where(IsBooked)];
+        if (booked.Length == 0)
         {
             _state = block.After;
             return;
         }
 
-        try
+        await Database.WriteAsync(db =>
         {
-            await Database.WriteAsync(db =>
+            HashSet<long> numbers = Match(db, booked);
+            _state = block.After;
+            foreach (long number in numbers)
             {
-                HashSet<long> numbers = Match(db, trips);
-                _state = block.After;
-                foreach (long number in numbers)
-                {
-                    ReservationRow row = ReservationRows.Find(db, number)!;
-                    Update(db, row, row.Value, block);
-                }
-            });
-        }
-        catch
-        {
-            // The matches were rolled back, so this state would make their proposals look lost.
-            _state = null;
-            throw;
-        }
+                ReservationRow row = ReservationRows.Find(db, number)!;
+                Update(db, row, row.Value, block);
+            }
+        });
     }
 
     private bool IsBooked(Trip trip) => trip.Home == context.Ledger.Self && Database.Read(
@@ -281,10 +273,10 @@ internal sealed class ReservationService(
 
     /// <summary>Finds the reservations of trips by their secrets, and stores the new leg IDs.
     /// </summary>
-    private HashSet<long> Match(SqliteConnection db, Trip[] trips)
+    private HashSet<long> Match(SqliteConnection db, Trip[] booked)
     {
         HashSet<long> numbers = [];
-        foreach ((Trip trip, Leg leg) in trips.SelectMany(x => x.Legs, (x, leg) => (x, leg)))
+        foreach ((Trip trip, Leg leg) in booked.SelectMany(x => x.Legs, (x, leg) => (x, leg)))
         {
             if (ReservationRows.FindBySecret(db, leg.Request.SecretHash) is not { } row)
             {
@@ -303,78 +295,93 @@ internal sealed class ReservationService(
         return numbers;
     }
 
-    private async Task SubmitAllAsync(CancellationToken ct)
+    /// <summary>A job that does not fit into the queue is resumed at its retry time.</summary>
+    private void Enqueue(Job job) => Database.AfterSync(() =>
     {
-        // A failure has dropped the jobs that were in progress. Their stored retry time remains.
-        Volatile.Write(ref _openJobs, _jobs.Reader.Count);
+        if (_openJobs.TryAdd(job.Key, job) && !_jobs.Writer.TryWrite(job))
+        {
+            _openJobs.TryRemove(job.Key, out _);
+        }
+    });
+
+    private Task SubmitAllAsync(CancellationToken ct)
+    {
         ParallelOptions options =
             new() { MaxDegreeOfParallelism = BookingLimits.SubmissionsMax, CancellationToken = ct };
-        await Parallel.ForEachAsync(_jobs.Reader.ReadAllAsync(ct), options, async (job, stop) =>
+        return Parallel.ForEachAsync(_jobs.Reader.ReadAllAsync(ct), options, async (job, stop) =>
         {
-            await SubmitAsync(job, stop);
-            Interlocked.Decrement(ref _openJobs);
+            try
+            {
+                if (await SubmitAsync(job, stop) is { Outcome: not { IsApplied: true } } end)
+                {
+                    await Database.WriteAsync(db => Reject(db, job, end));
+                }
+            }
+            finally
+            {
+                _openJobs.TryRemove(job.Key, out _);
+            }
         });
     }
 
-    private async Task SubmitAsync(Job job, CancellationToken ct)
+    private Task<Submission> SubmitAsync(Job job, CancellationToken ct) => job switch
     {
-        // A proposal is sent only once, so it never waits for another one.
-        string key = job.Body is ProposeTrip trip
-            ? $"propose {trip.Legs[0].SecretHash}"
-            : $"{job.Body.Kind} booking {job.Numbers[0]}";
-        string? why = WallNow.Since(job.QueuedAt) >= BookingLimits.QueueTime
-            ? "too many transactions are waiting"
-            : job.Body is ProposeTrip ? whyNoQuorum() : null;
-        SubmitResult result = why is null
-            ? await context.Submitter.SubmitAsync(key, job.Body, ct)
-            : new(new Submission(default, null, why), SubmitLimits.UndecidedMin, WasSent: false);
+        { Transaction: null } => trips.FindProposalAsync(job.Key, job.RequestedAt, ct),
+        { IsNew: false } => trips.ResumeAsync(job.Transaction, ct),
 
-        // The backend gets these failures, and its next request is a new one.
-        if (job.Body is ProposeTrip
-            || (result.Outcome is not null && job.Body is not CancelTrip { Leg: null }))
+        // Once submitted, it could be confirmed long after the driver has given up.
+        { Transaction.Body: ProposeTrip } when trips.WhyNoQuorum() is { } why =>
+            Task.FromResult(new Submission(default, null, why)),
+        _ => trips.SubmitAsync(job.Transaction, ct),
+    };
+
+    private void Reject(SqliteConnection db, Job job, Submission end)
+    {
+        if (job.Transaction is { Body: not ProposeTrip } change)
         {
-            context.Submitter.Forget(key);
+            Change(db, job.Number, value => RejectChange(value, change, end));
+            return;
         }
 
-        if (result.Outcome is not { IsApplied: true })
+        // All bookings of a trip end in one write.
+        IEnumerable<Digest> legs = job.Transaction?.Body is ProposeTrip proposal
+            ? proposal.Legs.Select(each => each.SecretHash)
+            : [job.Key];
+        foreach ((int index, Digest hash) in legs.Index())
         {
-            await ChangeAsync(job.Numbers, (value, index) => job.Body is ProposeTrip proposal
-                ? RejectProposal(value, proposal.Legs[index], index + 1, result.End)
-                : RejectChange(value, job.Body, result));
+            if (ReservationRows.FindBySecret(db, hash) is { Value.Change.Leg: null } row
+                && row.Value.Change.Terms.SecretHash == hash)
+            {
+                Update(db, row, RejectProposal(row.Value, index + 1, end));
+            }
         }
     }
 
-    private static Reservation RejectProposal(
-        Reservation value, LegRequest leg, int number, Submission end)
-    {
-        if (value.Change?.Terms.SecretHash != leg.SecretHash)
-        {
-            return value;
-        }
-
-        return end.Outcome is { } outcome
+    private static Reservation RejectProposal(Reservation value, int number, Submission end) =>
+        end.Outcome is { } outcome
             ? ReservationRules.Decline(value, number, outcome)
             : ReservationRules.Decline(
                 value, RequestStatus.Failed,
-                $"The request did not reach the ledger ({end.Why}). Send a new request.");
-    }
+                $"The request did not reach the ledger ({end.Why ?? "timed out"}). "
+                    + "Send a new request.");
 
-    /// <summary>A repeated transaction is rejected although the first one had its effect.</summary>
-    private Reservation RejectChange(Reservation value, Body body, SubmitResult result)
+    /// <summary>A rejection means nothing if the leg has ended or has the change anyway.</summary>
+    private Reservation RejectChange(Reservation value, Transaction change, Submission end)
     {
-        if (body != NextTransaction(value))
+        if (value.Transaction != change)
         {
             return value;
         }
 
-        if (result.Outcome is not { } outcome || body is CancelTrip { Leg: null })
+        if (end.Outcome is not { } outcome)
         {
-            return value with { RetryAt = WallNow.Plus(result.RetryIn) };
+            TimeSpan pause = end.HasFailed ? SubmitLimits.RejectedMax : SubmitLimits.UndecidedMax;
+            return value with { Transaction = null, RetryAt = WallNow.Plus(pause) };
         }
 
         LegId id = value.Stop.Leg!.Value;
         Leg? leg = context.Ledger.State().Trips.GetValueOrDefault(id.Trip)?.Legs[id.Number - 1];
-        if (body is ExtendLeg)
+        if (change.Body is ExtendLeg)
         {
             return leg is not null && ReservationRules.Covers(leg, value.Change!)
                 ? value
@@ -386,18 +393,22 @@ internal sealed class ReservationService(
             : value;
     }
 
-    private Task ChangeAsync(
-        IReadOnlyList<long> numbers, Func<Reservation, int, Reservation> change) =>
-        Database.WriteAsync(db =>
+    private void Change(SqliteConnection db, long number, Func<Reservation, Reservation> change)
+    {
+        if (ReservationRows.Find(db, number) is { } row)
         {
-            foreach ((int index, long number) in numbers.Index())
-            {
-                if (ReservationRows.Find(db, number) is { } row)
-                {
-                    Update(db, row, change(row.Value, index));
-                }
-            }
-        });
+            Update(db, row, change(row.Value));
+        }
+    }
 
-    private sealed record Job(Body Body, ImmutableArray<long> Numbers, Timestamp QueuedAt);
+    /// <summary>The submission of a reservation's transaction.</summary>
+    /// <param name="Number">The reservation.</param>
+    /// <param name="Key">The transaction's ID, which the bookings of a trip share. For a proposal
+    /// that version 1.4.0 made, it is the hash of the leg's secret.</param>
+    /// <param name="Transaction">Null for such a proposal.</param>
+    /// <param name="IsNew">Whether it was never submitted.</param>
+    private sealed record Job(long Number, Digest Key, Transaction? Transaction, bool IsNew)
+    {
+        public Timestamp RequestedAt { get; init; }
+    }
 }

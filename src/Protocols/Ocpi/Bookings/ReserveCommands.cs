@@ -5,16 +5,15 @@ using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Bookings;
 
 /// <summary>Handles RESERVE_NOW and CANCEL_RESERVATION from an eMSP's backend.</summary>
 internal sealed class ReserveCommands(
-    OcpiContext context, ReservationService service, ReservationRequests requests,
-    ITripServices trips)
+    OcpiContext context, ReservationService service, ReservationRequests requests)
 {
     public const string OutboxKind = "reservation";
 
@@ -204,7 +203,8 @@ internal sealed class ReserveCommands(
             if (state.IsOffered(evse, now))
             {
                 Timestamp longest = new(own.From.UnixMs + state.Rules.WindowMaxMs);
-                Timestamp free = trips.FindFreeUntil(state, evse, own.Until);
+                Timestamp free =
+                    ChargingNow.FreeUntil(state, evse, context.Ledger.Now(), own.Until);
                 until = BookingTimes.Later(until, BookingTimes.Floor(
                     BookingTimes.Earlier(wanted, BookingTimes.Earlier(free, longest)), gridMs));
             }

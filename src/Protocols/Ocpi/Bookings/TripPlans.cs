@@ -5,13 +5,15 @@ using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Roaming;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Bookings;
 
+/// <summary>Runs the planner that the company's cars use.</summary>
+internal delegate Task<Reply> PlanJourney(PlanRequest request, CancellationToken ct);
+
 /// <summary>Plans journeys for a backend's app, with stops that it can book as they are.</summary>
-internal sealed class TripPlans(OcpiContext context, ITripServices trips)
+internal sealed class TripPlans(OcpiContext context, PlanJourney planAsync)
 {
     private const string BodyPrefix = "body.";
 
@@ -35,7 +37,7 @@ internal sealed class TripPlans(OcpiContext context, ITripServices trips)
             throw fields.Invalid("departure", "must be within the network's reservation horizon");
         }
 
-        Reply reply = await trips.PlanAsync(
+        Reply reply = await planAsync(
             plan with
             {
                 Departure = leaveAt,

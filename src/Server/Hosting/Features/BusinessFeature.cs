@@ -45,7 +45,8 @@ internal sealed class BusinessFeature(
     {
         BusinessServices services = await BusinessServices.StartAsync(new BusinessOptions
         {
-            Ledger = HandlerLedger.Of(ledger),
+            Ledger = HandlerLedger.Of(ledger) with { FindOutcome = store.Chain.FindOutcome },
+            Unreachable = () => peers.Silent,
             GuardSubmissions = check => ledger.FindConflict = check,
             Sign = keys.SignIdentity,
             Calls = peers.Calls,

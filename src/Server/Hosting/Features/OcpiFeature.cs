@@ -61,7 +61,8 @@ internal sealed class OcpiFeature(
             new(context, peers.Calls, devices.StationsAsync, IsFeedPublic, sites.Evses.Owns);
         EmspModule drivers = business.CreateEmspModule(context, feed.Directory);
         BookingsModule bookings = BookingsModule.Create(
-            context, drivers, business.Emsp, devices.BackendTrips, business.ReadHistory);
+            context, drivers, business.Emsp, business.Trips, devices.PlanAsync,
+            business.ReadHistory);
         HubModule hub = new(context, IsConnected);
         return new OcpiBridge(
             context, [feed, sites, charging, reservations, drivers, bookings, hub],

@@ -3,11 +3,11 @@ using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Charging;
 using Tomada.Ledger;
-using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -245,7 +245,7 @@ internal sealed class BookingNode : IAsyncDisposable
         Context = TestContexts.Create(
             OcpiDatabase.Open(_folder.FullName, OcpiModules.Tables), Ledger.Desk);
         Module = new BookingsModule(
-            Context, new SessionsConfig(), new BackendTrips(Ledger.Desk, null!, null!, null),
+            Context, new SessionsConfig(), new TripService(Ledger.Desk, () => []), null!,
             () => new HistoryView(Ledger.State, _history));
         _stop = new CancellationTokenSource();
         _running = Module.RunAsync(_stop.Token);

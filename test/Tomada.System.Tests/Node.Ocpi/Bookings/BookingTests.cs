@@ -223,6 +223,8 @@ public class BookingTests
                 LegId leg = new(new TripId(node.Ledger.Submit(proposal).Id.Digest), 1);
                 node.Submit(new AnswerLeg(leg, null));
             }
+
+            node.Clock.Advance(TimeSpan.FromMinutes(1));
         });
         await node.WaitAsync(booking =>
         {
@@ -232,6 +234,43 @@ public class BookingTests
 
         Assert.Equal(statuses, StatusesOf(await node.PostAsync(Request("b1", 1, 60, 90))));
         Assert.Equal(reachesLedger ? 1 : 0, node.Calendar.Count());
+    }
+
+    [Theory]
+    [InlineData(false, true, "RESERVED ACCEPTED")]
+    [InlineData(true, true, "REJECTED DECLINED")]
+    [InlineData(false, false, "FAILED FAILED")]
+    public async Task After_a_restart_a_booking_gets_the_outcome_of_its_first_proposal(
+        bool isWithdrawn, bool isStored, string statuses)
+    {
+        await using BookingNode node = await StartAsync();
+        TaskCompletionSource sent = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        node.Ledger.Delay =
+            _ => sent.TrySetResult() ? new TaskCompletionSource().Task : Task.CompletedTask;
+        _ = node.CallAsync("bookings", Request("b1", 1, 60, 90));
+        await sent.Task.WaitAsync(Eventually.Timeout, OcpiWorld.Stop);
+        ReservationRow row = node.Context.Database.Read(db => ReservationRows.Find(db, 1))!;
+
+        // Version 1.4.0 stored no transaction.
+        ReservationRow old = row with { Value = row.Value with { Transaction = null } };
+        node.Context.Database.Write(
+            db => ReservationRows.Put(db, isStored ? row : old, Noon.AddDays(1)));
+        await node.RestartAsync(() =>
+        {
+            if (isWithdrawn)
+            {
+                node.Submit(new WithdrawEvse(EvseOf(1)));
+                node.Ledger.Submit(row.Value.Transaction!);
+            }
+        });
+        await (isStored && !isWithdrawn ? node.AnswerAsync() : Task.CompletedTask);
+
+        JsonNode booking = await node.WaitAsync(each =>
+        {
+            node.Clock.Advance(TimeSpan.FromSeconds(isStored ? 0 : 30));
+            return StatusesOf(each) != "PENDING PENDING";
+        });
+        Assert.Equal(statuses, StatusesOf(booking));
     }
 
     [Fact]

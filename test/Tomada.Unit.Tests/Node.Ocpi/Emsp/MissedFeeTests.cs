@@ -18,7 +18,7 @@ public class MissedFeeTests
     {
         await using EmspNode node = await StartAsync();
         using BookingsModule bookings = BookingsModule.Create(
-            node.Context, node.Module, node.Service, null!, node.ReadHistory);
+            node.Context, node.Module, node.Service, null!, null!, node.ReadHistory);
         LegId leg = await ReserveAsync(node);
         await bookings.NoteMissedFeesAsync(Stop);
         if (isKnown)

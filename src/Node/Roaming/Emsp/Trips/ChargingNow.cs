@@ -3,7 +3,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Handlers.Trips;
+namespace Tomada.Node.Roaming.Emsp.Trips;
 
 /// <summary>
 /// Who stands at a plug asks for its time from now on: as long as his energy takes, and no longer
@@ -32,12 +32,12 @@ internal static class ChargingNow
         long gridMs = state.Rules.GridMs;
 
         // The block that takes the proposal comes a moment later, perhaps in the next step.
-        Timestamp from = Floor(now.Plus(HandlerLimits.SoonDecided * state.Clock.Factor), gridMs);
+        Timestamp from = Floor(now.Plus(EmspLimits.SoonDecided * state.Clock.Factor), gridMs);
         Timestamp until = Earliest(
             Ceiling(from.Plus(TimeFor(request.EnergyWh, request.Connector, evse)), gridMs),
-            Floor(from.Plus(HandlerLimits.NowAtMost), gridMs),
+            Floor(from.Plus(EmspLimits.NowAtMost), gridMs),
             FreeUntil(state, evse, now, from));
-        if (until <= from || until < now.Plus(HandlerLimits.NowAtLeast))
+        if (until <= from || until < now.Plus(EmspLimits.NowAtLeast))
         {
             no = (ReplyCode.Occupied, WhyNotFree(state, request.Evse, until > from ? until : from));
             return null;
@@ -50,7 +50,7 @@ internal static class ChargingNow
                     request.Tariff, request.Plan),
             ],
             Math.Min(
-                (long)HandlerLimits.NowDecidedWithin.TotalMilliseconds * state.Clock.Factor,
+                (long)EmspLimits.NowDecidedWithin.TotalMilliseconds * state.Clock.Factor,
                 state.Rules.DecisionMaxMs),
             UntilFull: request.UntilFull);
     }
@@ -87,7 +87,7 @@ internal static class ChargingNow
         LedgerState state, Evse evse, Timestamp from, long gridMs)
     {
         PutLocation site = state.Locations[evse.Published.Location];
-        TimeWindow day = new(from, from.Plus(HandlerLimits.NowAtMost));
+        TimeWindow day = new(from, from.Plus(EmspLimits.NowAtMost));
         return site.Hours?.FirstClosed(day, site.TimeZone, LocalClock.VersionOf(state.Edition))
             is { } closed
                 ? Floor(closed, gridMs)

@@ -4,7 +4,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Handlers.Trips;
+namespace Tomada.Node.Roaming.Emsp.Trips;
 
 /// <summary>How a driver's wish for more becomes the ledger's.</summary>
 internal static class Extending
@@ -45,6 +45,16 @@ internal static class Extending
             most with { Amount = Math.Max(most.Amount, before.PriceCap.Amount) });
     }
 
+    /// <summary>Returns a leg's terms with at least that end and energy.</summary>
+    public static LegRequest Lengthen(
+        LedgerState state, LegId id, Leg leg, Timestamp until, long? energyWh) =>
+        Make(state, id, leg, until, energyWh) is not { } more ? leg.Request : leg.Request with
+        {
+            Window = leg.Request.Window with { Until = more.Until },
+            EnergyWh = more.EnergyWh,
+            PriceCap = more.PriceCap,
+        };
+
     public static ExtendReply Body(LedgerState state, LegId id, Leg leg, PinnedPlan? plan) => new(
         id, leg.Request.Window, leg.Request.EnergyWh, TripCosts.CapOf(state, leg, plan));
 
@@ -80,7 +90,7 @@ internal static class Extending
         Timestamp? latest = FindLatestEnd(state, now, trip, leg);
         return
         [
-            .. (from more in HandlerLimits.MoreOffered
+            .. (from more in EmspLimits.MoreOffered
                let until = before.Window.Until.Plus(more)
                where until <= latest
                let longer = Make(state, new LegId(trip.Id, leg.Number), leg, until, null)

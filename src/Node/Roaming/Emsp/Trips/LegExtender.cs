@@ -2,11 +2,9 @@ using System.Collections.Concurrent;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Handlers.Trips;
-using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Handlers.Drivers;
+namespace Tomada.Node.Roaming.Emsp.Trips;
 
 /// <summary>
 /// Extends the legs whose drivers chose to charge until full: the energy once the session starts,

@@ -1,29 +1,16 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Chain;
-using Tomada.Node.Devices;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
-namespace Tomada.Node.Handlers.Trips;
+namespace Tomada.Node.Roaming.Emsp.Trips;
 
-/// <summary>How a car's words become the ledger's, and the other way round.</summary>
+/// <summary>Checks and prices the legs of a request, and describes trips for drivers.</summary>
 internal static class ReservationMaking
 {
-    /// <summary>The last line of a stored reservation whose driver charges until full.</summary>
-    private const string UntilFullLine = "\nuntil full";
-
-    /// <summary>Starts the line of a stored reservation that holds its itinerary's JSON.</summary>
-    private const char ItineraryStart = '{';
-
-    /// <summary>Starts the line that holds the pinned retail plan in Base64.</summary>
-    private const char PlanStart = '$';
-
     /// <summary>Returns the rejection of a request that must not be proposed, or null.</summary>
     public static Reply? Reject(
         MessageId id, LedgerState state, ReserveRequest request, RetailPlan? plan)
@@ -49,7 +36,7 @@ internal static class ReservationMaking
 
             if (plan?.At(state, leg.Evse, tariff, leg.Window.Until).IsAllowed == false)
             {
-                return Estimates.Excluded(id, leg.Evse);
+                return Excluded(id, leg.Evse);
             }
         }
 
@@ -66,21 +53,12 @@ internal static class ReservationMaking
         plan?.Pin(state, LegsOf(request).Select(
             leg => (leg.Evse, TariffBook.CurrencyOf(state, TariffOf(state, leg))!.Value)));
 
-    /// <summary>Builds the transaction for a request that was not rejected.</summary>
-    public static ProposeTrip Propose(
-        HandlerLedger ledger, LedgerState state, ReserveRequest request,
-        ImmutableArray<byte[]> secrets, ImmutableSortedSet<CompanyId> silent,
-        (TripId Trip, int? Leg)? replaced)
-    {
-        return new ProposeTrip(
-            Pseudonym(),
-            PriorityOf(state, ledger.Self, request),
-            DecideWithinMs(state, request, silent),
-            [.. request.Legs.Select((leg, i) => Pin(state, leg, secrets[i]))],
-            replaced?.Trip,
-            WaitMaking.Make(state, ledger.Now(), request, secrets),
-            replaced?.Leg);
-    }
+    /// <summary>Rejects a request at an EVSE whose price the plan does not accept.</summary>
+    public static Reply Excluded(MessageId id, EvseId evse) => new(
+        id, Ok: false, ReplyCode.Unavailable,
+        Why: $"the price per kWh at {evse} is above what the driver's plan covers; choose "
+            + "another EVSE",
+        Reason: "NOT_IN_PLAN");
 
     /// <summary>Returns the name of the ledger rule that rejected a transaction.</summary>
     public static string? ReasonOf(Outcome outcome) => ReasonSentences.Of(outcome) is { } reason
@@ -139,7 +117,7 @@ internal static class ReservationMaking
         ?? (request.Legs.Any(leg => silent.Contains(leg.Evse.Company))
             ? Math.Min(
                 state.Rules.DecisionMaxMs,
-                (long)HandlerLimits.OwnerAnswer.TotalMilliseconds * state.Clock.Factor)
+                (long)EmspLimits.OwnerAnswer.TotalMilliseconds * state.Clock.Factor)
             : state.Rules.DecisionMaxMs);
 
     /// <summary>
@@ -199,58 +177,6 @@ internal static class ReservationMaking
         _ => ReplyCode.Conflict,
     };
 
-    /// <summary>
-    /// Encodes a reservation for the database: one line for the code of each leg, then the optional
-    /// itinerary, whose JSON is ASCII without line breaks, and the optional plan.
-    /// </summary>
-    public static byte[] EncodeCodes(
-        ImmutableArray<string> codes, bool isUntilFull = false, JsonElement? itinerary = null,
-        PinnedPlan? plan = null)
-    {
-        ImmutableArray<string> lines = itinerary is { } json
-            ? codes.Add(Encoding.ASCII.GetString(Itineraries.Encode(json)))
-            : codes;
-        if (plan is not null)
-        {
-            lines = lines.Add(PlanStart + Convert.ToBase64String(PinnedPlan.Codec.Encode(plan)));
-        }
-
-        return Encoding.ASCII.GetBytes(
-            string.Join('\n', lines) + (isUntilFull ? UntilFullLine : null));
-    }
-
-    /// <summary>Returns the itinerary of a stored reservation, or null.</summary>
-    public static JsonElement? DecodeItinerary(byte[] kept) =>
-        Encoding.ASCII.GetString(kept).Split('\n')
-            .FirstOrDefault(line => line.StartsWith(ItineraryStart)) is { } json
-            ? JsonElement.Parse(json)
-            : null;
-
-    /// <summary>Returns the retail plan of a stored reservation, or null.</summary>
-    public static PinnedPlan? DecodePlan(KeptReservation? kept) =>
-        Encoding.ASCII.GetString(kept?.Legs ?? []).Split('\n')
-            .FirstOrDefault(line => line.StartsWith(PlanStart)) is { } text
-            ? PinnedPlan.Codec.Decode(Convert.FromBase64String(text[1..]))
-            : null;
-
-    /// <summary>Returns whether a stored reservation may pass its planned energy.</summary>
-    public static bool IsUntilFull(byte[] kept) =>
-        Encoding.ASCII.GetString(kept).EndsWith(UntilFullLine, StringComparison.Ordinal);
-
-    /// <summary>
-    /// The secret of each leg, and its code; none where a node of before the codes kept the secret
-    /// itself.
-    /// </summary>
-    public static ImmutableArray<(byte[] Secret, string? Code)> DecodeCodes(byte[] kept) =>
-    [
-        .. Encoding.ASCII.GetString(kept).Replace(UntilFullLine, null, StringComparison.Ordinal)
-            .Split('\n')
-            .Where(line => !line.StartsWith(ItineraryStart) && !line.StartsWith(PlanStart))
-            .Select(each => each.Length == PlugCode.Length
-                ? (PlugCode.SecretOf(each), each)
-                : (Convert.FromHexString(each), (string?)null)),
-    ];
-
     /// <summary>A leg of the ledger as a car asks for it.</summary>
     public static LegBody Body(LegRequest leg) =>
         new(leg.Evse, leg.Window, leg.EnergyWh, leg.Connector);
@@ -264,18 +190,9 @@ internal static class ReservationMaking
                select new MovedLegBody(
                    new LegId(trip.Id, leg.Number), leg.Request.Evse, leg.Request.Connector),
         ];
-        ReservationBody body = Body(trip.Id, trip.State, trip.Legs.Select(leg => leg.State));
+        ReservationBody body = new(
+            trip.Id, (ReservationState)trip.State,
+            [.. trip.Legs.Select(leg => leg.State.ToString().ToUpperInvariant())]);
         return moved.IsEmpty ? body : body with { Moved = moved };
     }
-
-    public static ReservationBody Body(
-        TripId trip, TripState state, IEnumerable<LegState> legs) => new(
-        trip, (ReservationState)state, [.. legs.Select(leg => leg.ToString().ToUpperInvariant())]);
-
-    /// <summary>Explains why no reservation can be decided now; null if one can.</summary>
-    public static string? WhyNoQuorum(HandlerLedger ledger, ImmutableSortedSet<CompanyId> silent) =>
-        silent.Count > Consensus.Quorum.CrashesSurvived(ledger.State().Members.Count)
-            ? $"the network has no quorum, because {ledger.Self} cannot reach "
-                + string.Join(", ", silent)
-            : null;
 }

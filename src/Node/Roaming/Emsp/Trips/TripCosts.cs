@@ -4,7 +4,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Handlers.Trips;
+namespace Tomada.Node.Roaming.Emsp.Trips;
 
 /// <summary>What a driver can still do with a trip, and what each costs.</summary>
 internal static class TripCosts

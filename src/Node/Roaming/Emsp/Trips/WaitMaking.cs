@@ -3,7 +3,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Handlers.Trips;
+namespace Tomada.Node.Roaming.Emsp.Trips;
 
 /// <summary>How a driver's patience becomes the ledger's, and what he is told while he waits.
 /// </summary>
@@ -85,7 +85,7 @@ internal static class WaitMaking
 
     /// <summary>Every leg of every choice is in the one transaction that asks.</summary>
     private static int OthersMax(ReserveRequest request) => Math.Min(
-        LedgerLimits.ChoicesMax, (HandlerLimits.WaitingLegsMax / request.Legs.Length) - 1);
+        LedgerLimits.ChoicesMax, (EmspLimits.WaitingLegsMax / request.Legs.Length) - 1);
 
     private static IEnumerable<ImmutableArray<LegBody>> Later(
         LedgerState state, Timestamp now, ReserveRequest request)

@@ -16,6 +16,7 @@ internal static class EventTopic
     public const string Name = "node/name";
     public const string Proof = "node/proof/";
     public const string Reply = "node/reply/";
+    public const string Transaction = "node/transaction/";
     public const string Reservation = "node/reservation/";
     public const string Trip = "node/trip/";
     public const string End = "node/end/";

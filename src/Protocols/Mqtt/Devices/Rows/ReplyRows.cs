@@ -75,6 +75,7 @@ internal static class ReplyRows
         connection.Execute(
             "DELETE FROM device_replies WHERE device = ?1 AND id = ?2", device, id.ToString());
         LogRows.Remove(connection, device, EventTopic.Reply + id);
+        LogRows.Remove(connection, device, EventTopic.Transaction + id);
     }
 
     public static void Clear(SqliteConnection connection) =>
@@ -98,9 +99,7 @@ internal static class ReplyRows
             beforeMs);
         foreach ((string device, string old) in found)
         {
-            connection.Execute(
-                "DELETE FROM device_replies WHERE device = ?1 AND id = ?2", device, old);
-            LogRows.Remove(connection, device, EventTopic.Reply + old);
+            Erase(connection, device, MessageId.Parse(old));
         }
 
         return found.Count;

@@ -130,11 +130,7 @@ internal static class ReservationRows
             device,
             DeviceStore.HistoryMax))
         {
-            connection.Execute(
-                "DELETE FROM device_reservations WHERE device = ?1 AND id = ?2", device, old);
-            LogRows.Remove(connection, device, EventTopic.Reservation + old);
-            LogRows.Remove(connection, device, EventTopic.Trip + old);
-            LogRows.Remove(connection, device, EventTopic.End + old);
+            Erase(connection, device, MessageId.Parse(old));
         }
     }
 

@@ -9,6 +9,7 @@ using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Drivers;

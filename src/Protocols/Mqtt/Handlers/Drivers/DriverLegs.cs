@@ -18,12 +18,8 @@ internal static class DriverLegs
             return null;
         }
 
-        return ReservationMaking.DecodeCodes(kept.Legs).ElementAtOrDefault(leg.Number - 1).Secret
-            is { } secret
-            ? new DriverLeg(car!.Id, secret, ReservationMaking.IsUntilFull(kept.Legs))
-            {
-                Plan = ReservationMaking.DecodePlan(kept),
-            }
+        return kept.Codes.ElementAtOrDefault(leg.Number - 1).Secret is { } secret
+            ? new DriverLeg(car!.Id, secret, kept.IsUntilFull) { Plan = kept.Plan }
             : null;
     }
 }

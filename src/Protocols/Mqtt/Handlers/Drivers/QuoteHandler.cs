@@ -3,6 +3,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Drivers;
@@ -31,7 +32,7 @@ internal sealed class QuoteHandler(HandlerLedger ledger, EmspService emsp)
             state, now, ledger.Self, request, null, Quotes.Pin(state, now, request, plan),
             emsp.FindHeldLeg(driver, request.Evse));
         return plan?.At(state, request.Evse, reply.Quote.Tariff).IsAllowed == false
-            ? Estimates.Excluded(id, request.Evse)
+            ? ReservationMaking.Excluded(id, request.Evse)
             : Reply.Done(id, reply);
     }
 

@@ -3,6 +3,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Drivers;

@@ -2,6 +2,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
@@ -34,7 +35,7 @@ internal sealed class AwaitedOwners(
         }
 
         LedgerState state = ledger.State();
-        Timestamp late = ledger.Now().Plus(-HandlerLimits.OwnerAnswer * state.Clock.Factor);
+        Timestamp late = ledger.Now().Plus(-EmspLimits.OwnerAnswer * state.Clock.Factor);
         foreach ((TripId id, Timestamp since) in _held.ToArray())
         {
             if (state.Trips.GetValueOrDefault(id) is not { State: TripState.Held } trip)

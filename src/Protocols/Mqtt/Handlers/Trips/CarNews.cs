@@ -94,7 +94,7 @@ internal sealed class CarNews(
     private Money TotalOf(LedgerState state, Cdr cdr)
     {
         KeptReservation? kept = store.FindReservation(cdr.Session.Leg.Trip);
-        if (ReservationMaking.DecodePlan(kept) is not { } plan
+        if (kept?.Plan is not { } plan
             || state.FindLeg(cdr.Session.Leg) is not { } leg)
         {
             return cdr.DriverTotal;

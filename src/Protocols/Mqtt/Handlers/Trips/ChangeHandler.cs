@@ -5,6 +5,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
@@ -15,21 +16,35 @@ namespace Tomada.Node.Handlers.Trips;
 /// asked again at any time.
 /// </summary>
 internal sealed class ChangeHandler(
-    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
-    TimeProvider wall,
-    OwnTrips own)
+    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, TripService trips,
+    HandlerLoop loop, TimeProvider wall, OwnTrips own)
 {
-    private readonly SortedDictionary<string, Received> _open = new(StringComparer.Ordinal);
+    private readonly HashSet<(string Car, MessageId Id)> _open = [];
+
+    private Timestamp WallNow => new(wall.GetUtcNow().ToUnixTimeMilliseconds());
+
+    /// <summary>Replies to a repeated request with the outcome of its first transaction.</summary>
+    /// <param name="message">The request.</param>
+    /// <param name="takeAsNew">Runs if that transaction has no outcome, and never will.</param>
+    /// <param name="ct">Stops the wait.</param>
+    public void OnRepeated(Received message, Action takeAsNew, CancellationToken ct)
+    {
+        if (_open.Contains(KeyOf(message)))
+        {
+            Send(message, Reply.Pending(message.Envelope.Id));
+        }
+        else if (store.FindTransaction(message.From.User, message.Envelope.Id) is { } first)
+        {
+            Await(message, first, trips.ResumeAsync(first, ct), takeAsNew, ct);
+        }
+        else
+        {
+            takeAsNew();
+        }
+    }
 
     public void On(Received message, CancelRequest request, CancellationToken ct)
     {
-        string key = KeyOf(message);
-        if (_open.ContainsKey(key))
-        {
-            Send(message, Reply.Pending(message.Envelope.Id));
-            return;
-        }
-
         if (Find(message, request.Trip, end => Ended(message, end, request.Leg)) is not { } trip)
         {
             return;
@@ -41,22 +56,15 @@ internal sealed class ChangeHandler(
             return;
         }
 
-        Submit(key, message, new CancelTrip(request.Trip, request.Leg), ct);
+        Submit(message, trips.Cancel(request.Trip, request.Leg), ct);
     }
 
     /// <summary>Snoozing again by one id is the same snooze: its end is counted once.</summary>
     public void On(Received message, SnoozeRequest request, CancellationToken ct)
     {
-        string key = KeyOf(message);
-        if (!_open.ContainsKey(key)
-            && Find(message, request.Trip, end => Ended(message, end, null)) is not null)
+        if (Find(message, request.Trip, end => Ended(message, end, null)) is not null)
         {
-            Submit(
-                key,
-                message,
-                new SnoozeTrip(
-                    request.Trip, new Timestamp(ledger.Now().UnixMs + request.ForMs)),
-                ct);
+            Submit(message, trips.Snooze(request.Trip, request.ForMs), ct);
         }
     }
 
@@ -64,9 +72,7 @@ internal sealed class ChangeHandler(
     public void On(Received message, ExtendRequest request, CancellationToken ct)
     {
         LedgerState state = ledger.State();
-        string key = KeyOf(message);
-        if (_open.ContainsKey(key)
-            || Find(message, request.Leg.Trip, end => TooLate(message, end)) is not { } trip)
+        if (Find(message, request.Leg.Trip, end => TooLate(message, end)) is not { } trip)
         {
             return;
         }
@@ -78,9 +84,11 @@ internal sealed class ChangeHandler(
         }
 
         Leg leg = trip.Legs[request.Leg.Number - 1];
-        if (Extending.Make(state, request.Leg, leg, request.Until, request.EnergyWh) is { } more)
+        LegRequest more =
+            Extending.Lengthen(state, request.Leg, leg, request.Until, request.EnergyWh);
+        if (more != leg.Request)
         {
-            Submit(key, message, more, ct);
+            Submit(message, trips.Extend(request.Leg, more), ct);
         }
         else
         {
@@ -99,11 +107,10 @@ internal sealed class ChangeHandler(
         }
     }
 
-    private PinnedPlan? PlanOf(TripId id) =>
-        ReservationMaking.DecodePlan(store.FindReservation(id));
+    private PinnedPlan? PlanOf(TripId id) => store.FindReservation(id)?.Plan;
 
-    private static string KeyOf(Received message) =>
-        $"change {message.From.User} {message.Envelope.Id}";
+    private static (string, MessageId) KeyOf(Received message) =>
+        (message.From.User, message.Envelope.Id);
 
     /// <summary>The car's trip in the state; null when the car was told why there is none.
     /// </summary>
@@ -135,31 +142,40 @@ internal sealed class ChangeHandler(
         return trip;
     }
 
-    private void Submit(string key, Received message, Body body, CancellationToken ct)
+    private void Submit(Received message, Transaction change, CancellationToken ct)
     {
-        Keep(message, null);
-        Send(message, Reply.Pending(message.Envelope.Id));
-        _open[key] = message;
-        submitter.Submit(key, body, ct);
+        store.PutRequest(message.From.User, message.Envelope, change, null, WallNow);
+        Await(message, change, trips.SubmitAsync(change, ct), null, ct);
     }
 
-    public void On(HandlerInput.Submitted ended)
+    private void Await(
+        Received message, Transaction change, Task<Submission> result, Action? ifLost,
+        CancellationToken ct)
     {
-        if (!_open.Remove(ended.Key, out Received? message))
+        Send(message, Reply.Pending(message.Envelope.Id));
+        _open.Add(KeyOf(message));
+        loop.Continue(result, end => OnDecided(message, change.Body, end, ifLost), ct);
+    }
+
+    private void OnDecided(Received message, Body body, Submission end, Action? ifLost)
+    {
+        _open.Remove(KeyOf(message));
+        if (end.Outcome is null && ifLost is not null)
         {
+            ifLost();
             return;
         }
 
-        Finish(message, ended.End.Outcome switch
+        Finish(message, end.Outcome switch
         {
             null => Reply.Refused(
                 message.Envelope.Id, ReplyCode.Expired,
-                ended.End.Why ?? "the transaction was not decided in time; send a new request"),
-            { IsApplied: true } => ended.Body switch
+                end.Why ?? "the transaction was not decided in time; send a new request"),
+            { IsApplied: true } => body switch
             {
                 ExtendLeg extended => Extended(message, extended.Leg),
                 SnoozeTrip snooze => Done(message, snooze.Trip),
-                _ => Done(message, ((CancelTrip)ended.Body).Trip),
+                _ => Done(message, ((CancelTrip)body).Trip),
             },
             var refused => new Reply(
                 message.Envelope.Id, Ok: false, ReservationMaking.CodeOf(refused.Code),
@@ -212,15 +228,11 @@ internal sealed class ChangeHandler(
 
     private void Finish(Received message, Reply reply)
     {
-        Keep(message, JsonSerializer.SerializeToUtf8Bytes(reply, Reply.Json));
+        byte[] bytes = JsonSerializer.SerializeToUtf8Bytes(reply, Reply.Json);
+        Envelope request = message.Envelope;
+        store.PutReply(message.From.User, request.Id, new(request.BodyHash, bytes), WallNow);
         Send(message, reply);
     }
-
-    private void Keep(Received message, byte[]? reply) => store.PutReply(
-        message.From.User,
-        message.Envelope.Id,
-        new KeptReply(message.Envelope.BodyHash, reply),
-        new Timestamp(wall.GetUtcNow().ToUnixTimeMilliseconds()));
 
     private void Send(Received message, Reply reply) => broker.TrySend(
         message.From,

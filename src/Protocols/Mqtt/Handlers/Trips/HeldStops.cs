@@ -2,6 +2,8 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Plans;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 using Tomada.Routing;
 using Leg = Tomada.Ledger.Leg;
@@ -38,7 +40,7 @@ internal sealed class HeldStops(LedgerState state, Timestamp now, RetailPlan? pl
     public ChangeTerms TermsOf(HeldStop stop)
     {
         // The ledger accepts only windows that have not begun when it gets the transaction.
-        Timestamp soon = now.Plus(HandlerLimits.SoonDecided * state.Clock.Factor);
+        Timestamp soon = now.Plus(EmspLimits.SoonDecided * state.Clock.Factor);
         return new(
             stop.IsReserved ? Extending.FindLatestEnd(state, now, stop.Trip, stop.Leg) : null,
             NoShowRules.FreeFrom(stop.Trip, stop.Leg),

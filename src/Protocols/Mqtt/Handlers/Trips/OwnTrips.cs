@@ -4,6 +4,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
@@ -16,7 +17,6 @@ namespace Tomada.Node.Handlers.Trips;
 /// </summary>
 internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, HistoryIndex history)
 {
-    private readonly SortedDictionary<Digest, TripId> _bySecret = [];
     private bool _hasLost;
     private int _ticks;
 
@@ -28,33 +28,12 @@ internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, HistoryI
     public void Start(LedgerState state)
     {
         State = state;
-        _bySecret.Clear();
-        foreach (Trip trip in state.Trips.Values)
-        {
-            Note(trip);
-        }
-
         StoreMissedEnds();
     }
 
     public void On(AppliedBlock block)
     {
         State = block.After;
-        foreach (TripId id in HandlerLedger.EffectsOf(block)
-            .Where(effect => effect is TripHeld or TripWaits)
-            .Select(effect => HandlerLedger.TripOf(effect)!.Value))
-        {
-            if (State.Trips.TryGetValue(id, out Trip? trip))
-            {
-                Note(trip);
-            }
-        }
-
-        foreach (Trip trip in block.Retired.LeftTrips)
-        {
-            _bySecret.Remove(trip.Legs[0].Request.SecretHash);
-        }
-
         StoreEnds([.. block.Retired.LeftTrips.Where(trip => trip.Home == ledger.Self)]);
     }
 
@@ -66,10 +45,6 @@ internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, HistoryI
             StoreMissedEnds();
         }
     }
-
-    /// <summary>The trip in the state whose first leg has a secret of this hash.</summary>
-    public Trip? FindBySecret(Digest first) =>
-        _bySecret.TryGetValue(first, out TripId trip) ? State.Trips.GetValueOrDefault(trip) : null;
 
     /// <summary>A device's newest trips: as they stand, or as they ended.</summary>
     public HistoryReply ReadHistory(string device, int max) => new(
@@ -101,15 +76,7 @@ internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, HistoryI
             : new ReservationBody(
                 id,
                 ReservationState.Unknown,
-                [.. ReservationMaking.DecodeCodes(kept.Legs).Select(_ => "UNKNOWN")]);
-    }
-
-    private void Note(Trip trip)
-    {
-        if (trip.Home == ledger.Self)
-        {
-            _bySecret[trip.Legs[0].Request.SecretHash] = trip.Id;
-        }
+                [.. kept.Codes.Select(_ => "UNKNOWN")]);
     }
 
     private void StoreMissedEnds()

@@ -8,16 +8,19 @@ using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Plans;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
 
-/// <summary>Turns a car's request into one ProposeTrip, and sends one final reply.</summary>
+/// <summary>Passes a car's reservation to the trip service, and sends one final reply.</summary>
 internal sealed class TripHandler(
-    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
-    TimeProvider wall, ReceiptHandler receipts, ReplanHandler replans, OwnTrips own,
-    Func<ImmutableSortedSet<CompanyId>> silent, Func<DeviceAddress, RetailPlan?>? planOf = null)
+    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, TripService trips,
+    HandlerLoop loop, TimeProvider wall, ReceiptHandler receipts, ReplanHandler replans,
+    OwnTrips own, Func<DeviceAddress, RetailPlan?>? planOf = null)
 {
+    private const string NotDecided = "the transaction was not decided in time; use a new id";
+
     private readonly SortedDictionary<string, WaitingRequest> _proposing =
         new(StringComparer.Ordinal);
     private readonly SortedDictionary<TripId, WaitingRequest> _waiting = [];
@@ -52,7 +55,7 @@ internal sealed class TripHandler(
         }
 
         // Once submitted, it could be confirmed long after the driver has given up.
-        if (WhyNoQuorum() is { } why)
+        if (trips.WhyNoQuorum() is { } why)
         {
             Reply refused = Reply.Refused(
                 asked.Id, ReplyCode.Unavailable,
@@ -63,25 +66,22 @@ internal sealed class TripHandler(
 
         ImmutableArray<string> codes = [.. request.Legs.Select(
             _ => PlugCode.Of(RandomNumberGenerator.GetBytes(PlugCode.Length)))];
-        ImmutableArray<byte[]> secrets = [.. codes.Select(PlugCode.SecretOf)];
-        ProposeTrip proposal =
-            ReservationMaking.Propose(ledger, state, request, secrets, silent(), replaced);
+        (Transaction proposal, _) =
+            trips.Propose(state, request, [.. codes.Select(PlugCode.SecretOf)], replaced);
 
         // The secrets first: a trip whose secrets are lost could never be used.
-        store.PutReply(asked.User, asked.Id, new KeptReply(asked.BodyHash, null), WallNow);
-        store.PutReservation(asked.User, asked.Id, ReservationMaking.EncodeCodes(
-            codes, request.UntilFull == true, request.Itinerary,
-            ReservationMaking.PinPlan(state, request, plan)));
+        byte[] legs =
+            KeptReservation.Encode(codes, request, ReservationMaking.PinPlan(state, request, plan));
+        store.PutRequest(asked.User, message.Envelope, proposal, legs, WallNow);
         Send(asked, Reply.Pending(asked.Id));
-        _proposing[asked.Key] = asked;
         asked.Trace?.Propose();
-        submitter.Submit(asked.Key, proposal, ct);
+        Await(asked, trips.SubmitAsync(proposal, ct), ct);
     }
 
     /// <summary>Sends the reason to cars whose proposals wait for a quorum.</summary>
     public void Work()
     {
-        string? why = _proposing.Count == 0 ? null : WhyNoQuorum();
+        string? why = _proposing.Count == 0 ? null : trips.WhyNoQuorum();
         foreach (WaitingRequest asked in _proposing.Values.Where(each => each.Told != why))
         {
             asked.Told = why;
@@ -91,8 +91,6 @@ internal sealed class TripHandler(
             }
         }
     }
-
-    private string? WhyNoQuorum() => ReservationMaking.WhyNoQuorum(ledger, silent());
 
     /// <summary>
     /// A request came again while it was being worked on, perhaps by an earlier process.
@@ -108,78 +106,46 @@ internal sealed class TripHandler(
             return;
         }
 
-        // One state for both questions: the block that brings the trip must not come in between. It
-        // is that of the last block which the desks took, as what they found by a secret is.
-        LedgerState state = own.State;
-        KeptReservation? kept = store.FindReservation(asked.User, asked.Id);
-        if (kept is not null && FindTrip(kept) is { } trip)
+        // Version 1.4.0 stored the secrets in a second write, before it proposed the trip.
+        if (store.FindReservation(asked.User, asked.Id) is not { } kept)
         {
-            store.SetTrip(asked.User, asked.Id, trip.Id);
-            _waiting[trip.Id] = asked;
-            Send(asked, Reply.Pending(asked.Id));
-            Settle(trip);
-        }
-        else if (kept is not null && own.FindEnd(kept) is { } end)
-        {
-            Finish(asked, Ended(asked, end));
-        }
-        else if (kept is not null && OpenForMs(asked, kept, state, ct) is > 0 and var openMs)
-        {
-            Send(asked, Reply.Refused(
-                asked.Id, ReplyCode.Busy, "the request is still in progress; retry later", openMs));
-        }
-        else
-        {
-            // The process before ended between taking the request and its end on the ledger. No
-            // block can take the proposal any more, and no trip came of it: nothing is held.
-            Finish(asked, Reply.Refused(
-                asked.Id, ReplyCode.Expired,
-                "the node restarted before it made the reservation; retry with a new id"));
-        }
-    }
-
-    /// <summary>
-    /// In how many ms to look again whether anything came of a proposal of an earlier process; 0
-    /// when nothing did or will.
-    /// </summary>
-    private long OpenForMs(
-        WaitingRequest asked, KeptReservation kept, LedgerState state, CancellationToken ct)
-    {
-        // When it is not known any more, it was longer ago than replies are kept.
-        long takenMs = store.FindReplyTime(asked.User, asked.Id)?.UnixMs
-            ?? WallNow.UnixMs - (long)DeviceLimits.ReplyKept.TotalMilliseconds;
-        long openMs = takenMs + HandlerLimits.ProposalForgottenMs - WallNow.UnixMs;
-        if (openMs > 0)
-        {
-            return Math.Min(openMs, HandlerLimits.ProposalForgottenMs);
-        }
-
-        if (state.Clock.ToWall(state.Time).UnixMs >= takenMs + HandlerLimits.ProposalTakenMs)
-        {
-            return 0;
-        }
-
-        // This node may be behind, and on an idle chain no block comes by itself that would tell.
-        // Cancelling what the ledger does not have brings one and changes nothing.
-        submitter.Submit("look", new CancelTrip(new TripId(FirstSecretHash(kept))), ct);
-        return (long)HandlerLimits.BehindRetry.TotalMilliseconds;
-    }
-
-    public void On(HandlerInput.Submitted ended)
-    {
-        if (!_proposing.Remove(ended.Key, out WaitingRequest? asked))
-        {
+            Finish(asked, Reply.Refused(asked.Id, ReplyCode.Expired, NotDecided));
             return;
         }
 
-        asked.Trace?.Decide(ended.End);
-        TripId trip = new(ended.End.Id.Digest);
-        switch (ended.End.Outcome)
+        Send(asked, Reply.Pending(asked.Id));
+        if (kept.Trip is { } trip)
+        {
+            Follow(asked, trip);
+        }
+        else if (store.FindTransaction(asked.User, asked.Id) is { } proposal)
+        {
+            Await(asked, trips.ResumeAsync(proposal, ct), ct);
+        }
+        else
+        {
+            Timestamp takenAt = store.FindReplyTime(asked.User, asked.Id)
+                ?? WallNow.Plus(-DeviceLimits.ReplyKept);
+            Digest secretHash = LegRequest.HashSecret(kept.Codes[0].Secret);
+            Await(asked, trips.FindProposalAsync(secretHash, takenAt, ct), ct);
+        }
+    }
+
+    private void Await(WaitingRequest asked, Task<Submission> proposal, CancellationToken ct)
+    {
+        _proposing[asked.Key] = asked;
+        loop.Continue(proposal, end => OnDecided(asked, end), ct);
+    }
+
+    private void OnDecided(WaitingRequest asked, Submission end)
+    {
+        _proposing.Remove(asked.Key);
+        asked.Trace?.Decide(end);
+        TripId trip = new(end.Id.Digest);
+        switch (end.Outcome)
         {
             case null:
-                Finish(asked, Reply.Refused(
-                    asked.Id, ReplyCode.Expired,
-                    ended.End.Why ?? "the transaction was not decided in time; use a new id"));
+                Finish(asked, Reply.Refused(asked.Id, ReplyCode.Expired, end.Why ?? NotDecided));
                 break;
             case { IsApplied: false } refused:
                 End(
@@ -194,14 +160,24 @@ internal sealed class TripHandler(
                 break;
             default:
                 store.SetTrip(asked.User, asked.Id, trip);
-                _waiting[trip] = asked;
-                Look(ledger.State());
-                if (ledger.State().Trips.TryGetValue(trip, out Trip? held) && !IsReasonAhead(held))
-                {
-                    Settle(held);
-                }
-
+                Follow(asked, trip);
                 break;
+        }
+    }
+
+    /// <summary>Waits for the CPOs' responses to a trip that the ledger has taken.</summary>
+    private void Follow(WaitingRequest asked, TripId id)
+    {
+        _waiting[id] = asked;
+        LedgerState state = ledger.State();
+        Look(state);
+        if (!state.Trips.TryGetValue(id, out Trip? trip))
+        {
+            FinishIfLeft(asked, id);
+        }
+        else if (!IsReasonAhead(trip))
+        {
+            Settle(trip);
         }
     }
 
@@ -244,7 +220,7 @@ internal sealed class TripHandler(
             _refusals[refused.Leg.Trip] = refused;
         }
 
-        if (effect is not TripHeld && HandlerLedger.TripOf(effect) is { } id
+        if (effect is not TripHeld && TripFold.TripOf(effect) is { } id
             && ledger.State().Trips.TryGetValue(id, out Trip? trip) && trip.Home == ledger.Self
             && !IsReasonAhead(trip))
         {
@@ -288,13 +264,11 @@ internal sealed class TripHandler(
         if (store.FindReservation(id) is { } kept && own.FindEnd(kept) is { } end)
         {
             _waiting.Remove(id);
-            Finish(asked, Ended(asked, end));
+            Finish(asked, Reply.Refused(
+                asked.Id, ReplyCode.Expired, $"the trip of this request, {id}, has already ended",
+                new ReserveReply(id, end.State)));
         }
     }
-
-    private Trip? FindTrip(KeptReservation kept) => kept.Trip is { } known
-        ? ledger.State().Trips.GetValueOrDefault(known)
-        : own.FindBySecret(FirstSecretHash(kept));
 
     private Reply? RefuseReplacing(WaitingRequest asked, TripId old) =>
         store.FindReservation(old) is not { } kept || kept.Device != asked.User
@@ -302,13 +276,6 @@ internal sealed class TripHandler(
             : own.FindEnd(kept) is { } end ? Reply.Refused(
                 asked.Id, ReplyCode.Conflict, $"body.trip: {old} has ended: {end.State}")
             : null;
-
-    private static Digest FirstSecretHash(KeptReservation kept) =>
-        LegRequest.HashSecret(ReservationMaking.DecodeCodes(kept.Legs)[0].Secret);
-
-    private static Reply Ended(WaitingRequest asked, ReservationBody end) => Reply.Refused(
-        asked.Id, ReplyCode.Expired, $"the trip of this request, {end.Trip}, has already ended",
-        new ReserveReply(end.Trip, end.State));
 
     /// <summary>Returns whether a trip is rejected in a block that the handlers have yet to read.
     /// Only that block has the reason, and it settles the trip.</summary>

@@ -6,6 +6,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers.Conflicts;
 using Tomada.Node.Handlers.Plans;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
@@ -63,7 +64,7 @@ internal sealed class TripQueries(
                     id, ReplyCode.NotFound, $"body.{field}: {each} does not belong to this car");
             }
 
-            plans = plans.SetItem(each, ReservationMaking.DecodePlan(kept));
+            plans = plans.SetItem(each, kept.Plan);
         }
 
         return null;
@@ -81,8 +82,8 @@ internal sealed class TripQueries(
         LedgerState state = ledger.State();
         if (state.Trips.TryGetValue(asked, out Trip? trip))
         {
-            var codes = ReservationMaking.DecodeCodes(kept.Legs);
-            PinnedPlan? plan = ReservationMaking.DecodePlan(kept);
+            var codes = kept.Codes;
+            PinnedPlan? plan = kept.Plan;
             return Done(
                 (ReservationState)trip.State,
                 [.. trip.Legs.Select(
@@ -98,7 +99,7 @@ internal sealed class TripQueries(
         Reply Done(ReservationState now, ImmutableArray<TripLegBody> legs) => Reply.Done(
             id,
             new TripReply(
-                asked, now, kept.Request, legs, ReservationMaking.DecodeItinerary(kept.Legs),
+                asked, now, kept.Request, legs, kept.Itinerary,
                 trip?.Waiting?.SnoozedUntil));
     }
 

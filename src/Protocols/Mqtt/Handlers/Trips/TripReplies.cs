@@ -4,6 +4,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Devices;
 using Tomada.Node.Evses;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -15,9 +16,8 @@ internal static class TripReplies
     /// <summary>With the secrets that open the plugs.</summary>
     public static ReserveReply Confirmed(LedgerState state, Trip trip, KeptReservation kept)
     {
-        PinnedPlan? plan = ReservationMaking.DecodePlan(kept);
-        ImmutableArray<(byte[] Secret, string? Code)> shown =
-            ReservationMaking.DecodeCodes(kept.Legs);
+        PinnedPlan? plan = kept.Plan;
+        ImmutableArray<(byte[] Secret, string? Code)> shown = kept.Codes;
         return new ReserveReply(trip.Id, (ReservationState)trip.State,
         [
             .. trip.Legs.Select((leg, i) => new ReservedLegBody(

@@ -101,7 +101,10 @@ internal sealed class TripTimeline(HandlerLedger ledger, NodeStore store, Device
 
                     foreach (Effect effect in Entry.EffectsOf(entry.Entry))
                     {
-                        state = HandlerLedger.TripOf(effect) == id ? After(effect, state) : state;
+                        if (TripFold.TripOf(effect) == id)
+                        {
+                            state = TripFold.After(effect, state);
+                        }
                     }
                 }
             }
@@ -116,17 +119,6 @@ internal sealed class TripTimeline(HandlerLedger ledger, NodeStore store, Device
 
         return store.Chain.ReadBlock(height) is not null;
     }
-
-    private static TripState After(Effect effect, TripState before) => effect switch
-    {
-        TripWaits => TripState.Waiting,
-        TripHeld => TripState.Held,
-        TripConfirmed => TripState.Confirmed,
-        TripRefused => TripState.Refused,
-        TripExpired => TripState.Expired,
-        TripEnded ended => ended.End,
-        _ => before,
-    };
 
     private static Placed OfLedger(BlockView block, EntryView entry, string stage) => new(
         (block.Seal.Height, 0, entry.Index),

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
