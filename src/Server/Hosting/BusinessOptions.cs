@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -38,7 +39,13 @@ internal sealed record BusinessOptions
 
     public required ILoggerFactory Logs { get; init; }
 
+    /// <summary>Returns the members whose nodes do not respond.</summary>
+    public Func<ImmutableSortedSet<CompanyId>> Unreachable { get; init; } = () => [];
+
     public int CardsMax { get; init; } = CardLimits.CardsMax;
+
+    /// <summary>False lets a test respond to the company's CDRs itself.</summary>
+    public bool AcceptsCdrs { get; init; } = true;
 
     /// <summary>Lets a test of the eMSP's service replace single parts of its wiring.</summary>
     public Func<EmspOptions, EmspOptions> AdjustEmsp { get; init; } = wired => wired;

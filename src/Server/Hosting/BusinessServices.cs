@@ -17,6 +17,8 @@ using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.Emsp.Cdrs;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sqlite;
@@ -54,6 +56,8 @@ internal sealed class BusinessServices : IAsyncDisposable
     public CreditIssuer Credits { get; private set; } = null!;
 
     public EmspService Emsp { get; private set; } = null!;
+
+    public TripService Trips => field ??= new(Ledger, _options.Unreachable);
 
     public CpoService Cpo { get; private set; } = null!;
 
@@ -93,6 +97,11 @@ internal sealed class BusinessServices : IAsyncDisposable
             services.StartEmsp(sessions);
             await services.StartCpoAsync(sessions);
             services.StartBills();
+            if (options.AcceptsCdrs)
+            {
+                services.StartClearing();
+            }
+
             return services;
         }
         catch
@@ -116,6 +125,7 @@ internal sealed class BusinessServices : IAsyncDisposable
             Logger = _options.Logs.CreateLogger<DeviceHandlers>(),
             Cpo = Cpo,
             Emsp = Emsp,
+            Trips = Trips,
             SignedValues = SignedValues,
         };
         Devices = await DeviceHandlers.StartAsync(configure(wired), Tasks.Stopping);
@@ -217,6 +227,15 @@ internal sealed class BusinessServices : IAsyncDisposable
             exclusions.Refresh(Ledger.State());
             return Task.CompletedTask;
         }));
+    }
+
+    private void StartClearing()
+    {
+        // They log in the category of the device handlers, on which operators filter.
+        ILogger logger = _options.Logs.CreateLogger<DeviceHandlers>();
+        new ClearingHandler(Ledger, logger, Emsp, SignedValues).AddWorkers(Tasks);
+        ArchivedCharges archived = new(Ledger, logger, Emsp, SignedValues);
+        Tasks.Add(new ArchiveFollower(Ledger, Store, archived.TakeAsync).CreateWorker());
     }
 
     private async Task StartCpoAsync(CpoStore sessions)

@@ -38,13 +38,10 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly StationReservations _reservations;
     private readonly BrokenLegNotices _notices;
     private readonly ChargingHandler _charging;
-    private readonly ClearingHandler _clearing;
     private readonly ReceiptHandler _receipts;
-    private readonly EndSearch _ends;
     private readonly OwnTrips _own;
     private readonly TripHandler _trips;
     private readonly RequestHandler _requests;
-    private readonly ChangeHandler _changes;
     private readonly StationOrders _orders;
     private readonly CarNews _news;
     private readonly DeviceOrder _order;
@@ -78,22 +75,18 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _charging = new(_ledger, _submitter, _stations, options.Wall, options.SignedValues);
         _reservations = new(_ledger, options.Cpo.Reservations, _stations, _charging, options.Wall);
         _notices = new(_ledger, broker, store, options.Cpo.Delays, PlanOf);
-        _clearing = new ClearingHandler(
-            _ledger, _submitter, options.Logger, options.Emsp, options.SignedValues);
         _receipts = new ReceiptHandler(broker, store, options.Receipts);
         Statuses = new EvseStatuses(_ledger, _stations);
         Plans = new(_ledger, Statuses.ForPlans, options.Roads, options.Owners, options.Logger)
         {
             AdHocLimits = options.Emsp.Spending.Present,
         };
-        BackendTrips = new BackendTrips(_ledger, Plans, _loop, options.Owners);
-        _ends = new EndSearch(options.Store, _inputs.Writer.WriteAsync);
-        _own = new OwnTrips(_ledger, store, _ends);
+        _own = new OwnTrips(_ledger, store, options.Store.History);
         _trips = new TripHandler(
-            _ledger, broker, store, _submitter, options.Wall, _receipts,
-            new ReplanHandler(Plans, _inputs.Writer.WriteAsync), _own,
-            options.Owners?.Silent ?? (() => []), PlanOf);
-        _changes = new ChangeHandler(_ledger, broker, store, _submitter, options.Wall, _own);
+            _ledger, broker, store, options.Trips, _loop, options.Wall, _receipts,
+            new ReplanHandler(Plans, _inputs.Writer.WriteAsync), _own, PlanOf);
+        ChangeHandler changes =
+            new(_ledger, broker, store, options.Trips, _loop, options.Wall, _own);
         _orders = new StationOrders(_ledger, broker, _stations, options.Wall);
         _news = new CarNews(_ledger, broker, store, _trips, PlanOf);
         _drivers = new DriverHandler(
@@ -102,7 +95,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _ledger, options.Cpo, broker, store, _stations, _orders, _charging, _loop);
         _requests = new RequestHandler(
             _ledger, broker, store, registry, _stations, _trips, Plans, options.Wall,
-            _receipts, options.Cpo.Delays, _orders, _changes, _own, _order.BootOf, _drivers,
+            _receipts, options.Cpo.Delays, _orders, changes, _own, _order.BootOf, _drivers,
             _adHoc, PlanOf);
     }
 
@@ -114,9 +107,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
 
     /// <summary>The statuses of the company's EVSEs.</summary>
     internal EvseStatuses Statuses { get; }
-
-    /// <summary>Plans and prices the trips of the company's OCPI backends.</summary>
-    internal BackendTrips BackendTrips { get; }
 
     internal PlanHandler Plans { get; }
 
@@ -138,10 +128,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         DeviceHandlersOptions options, CancellationToken ct)
     {
         HandlerLedger ledger = options.Ledger;
-        DeviceStore store = new(options.Store)
-        {
-            Moment = () => new LogMoment(ledger.State().Height, ledger.Now()),
-        };
+        DeviceStore store = new(options.Store, () => new(ledger.State().Height, ledger.Now()));
         DeviceRegistry registry = new(
             ledger.Self, store, options.DataDirectory, options.Wall);
         DeviceLog log = new(store);
@@ -180,9 +167,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
         // The follower starts first, because the other workers need its first state.
         LedgerFollower follower = new(_ledger, ResetAsync, ApplyAsync);
         tasks.Add(Worker.Loop("blocks for devices", follower.RunAsync, follower.CheckCaughtUp));
-        ArchivedCharges archived =
-            new(_ledger, _options.Logger, _options.Emsp, _options.SignedValues);
-        tasks.Add(new ArchiveFollower(_ledger, _options.Store, archived.TakeAsync).CreateWorker());
         tasks.Add(Worker.Reader("device handlers", _inputs.Reader, (input, ct) =>
         {
             Handle(input, ct);
@@ -197,7 +181,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
                 && _drivers.Extender.IsIdle);
         tasks.AddQueue("plans", () => Plans.IsIdle);
         tasks.AddQueue("receipts", () => _receipts.IsIdle);
-        tasks.AddQueue("search for ended trips", () => _ends.IsIdle);
         tasks.AddQueue("MQTT broker", () => Broker.IsIdle);
     }
 
@@ -206,6 +189,18 @@ public sealed class DeviceHandlers : IAsyncDisposable
         Broker is ClosedBroker
             ? Task.FromResult<IReadOnlyList<StationShown>>([])
             : _loop.RunAsync(Statuses.Describe, ct);
+
+    /// <summary>Plans a journey at list prices, for a caller that is not a car.</summary>
+    internal async Task<Reply> PlanAsync(PlanRequest request, CancellationToken ct)
+    {
+        TaskCompletionSource<Reply> plan = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        Reply? rejection = await _loop.RunAsync(
+            () => Plans.TryBegin(
+                Broker.NewId(), request, [], reply => Task.FromResult(plan.TrySetResult(reply)),
+                ct),
+            ct).ConfigureAwait(false);
+        return rejection ?? await plan.Task.WaitAsync(ct).ConfigureAwait(false);
+    }
 
     public async ValueTask DisposeAsync()
     {
@@ -281,14 +276,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
                 _trips.OnSkipped();
                 Broker.AnnounceNode();
                 break;
-            case HandlerInput.EndsFound found:
-                _own.On(found);
-                _trips.OnEndsFound();
-                break;
             case HandlerInput.Submitted ended:
                 _submitter.Ended(ended);
-                _trips.On(ended);
-                _changes.On(ended);
                 break;
             case HandlerInput.Run run:
                 run.Work();
@@ -311,7 +300,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _inputsSinceLook = 0;
             _stations.Work(ct);
             _charging.Work(ct);
-            _clearing.Work(ct);
         }
     }
 
@@ -320,7 +308,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         Take(_order.Overdue(WallMs), ct);
         _missing.Ask(WallMs);
         _stations.Tick();
-        _own.Tick(ct);
+        _own.Tick();
         _availability.Work(ct);
         _reservations.Work(ct);
         _notices.Work();
@@ -369,12 +357,11 @@ public sealed class DeviceHandlers : IAsyncDisposable
     /// </summary>
     private void Start(LedgerState state, CancellationToken ct)
     {
-        _own.Start(state, ct);
+        _own.Start(state);
         _stations.Start(state);
         _stations.Check(_stations.Evses);
         _notices.Start(state);
         _news.Check(state.Calendar.Keys);
-        _clearing.Start(state);
         _drivers.Start(state, ct);
     }
 
@@ -390,7 +377,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
         {
             _stations.On(effect);
             _notices.On(effect, block.After);
-            _clearing.On(effect, block.After);
             _trips.On(effect);
             _news.On(effect, block.After);
             _adHoc.On(effect, ct);

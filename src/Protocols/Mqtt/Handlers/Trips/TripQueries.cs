@@ -7,6 +7,7 @@ using Tomada.Node.Devices;
 using Tomada.Node.Handlers.Conflicts;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
@@ -68,7 +69,7 @@ internal sealed class TripQueries(
                     id, ReplyCode.NotFound, $"body.{field}: {each} does not belong to this car");
             }
 
-            plans = plans.SetItem(each, ReservationMaking.DecodePlan(kept));
+            plans = plans.SetItem(each, kept.Plan);
         }
 
         return null;
@@ -86,8 +87,8 @@ internal sealed class TripQueries(
         LedgerState state = ledger.State();
         if (state.Trips.TryGetValue(asked, out Trip? trip))
         {
-            var codes = ReservationMaking.DecodeCodes(kept.Legs);
-            PinnedPlan? plan = ReservationMaking.DecodePlan(kept);
+            var codes = kept.Codes;
+            PinnedPlan? plan = kept.Plan;
             return Done(
                 (ReservationState)trip.State,
                 [.. trip.Legs.Select(
@@ -103,7 +104,7 @@ internal sealed class TripQueries(
         Reply Done(ReservationState now, ImmutableArray<TripLegBody> legs) => Reply.Done(
             id,
             new TripReply(
-                asked, now, kept.Request, legs, ReservationMaking.DecodeItinerary(kept.Legs),
+                asked, now, kept.Request, legs, kept.Itinerary,
                 trip?.Waiting?.SnoozedUntil));
     }
 
