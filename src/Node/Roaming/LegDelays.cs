@@ -39,7 +39,8 @@ internal sealed class LegDelays
 {
     public const string Migration = """
         CREATE TABLE leg_delays (
-            leg TEXT PRIMARY KEY, arrival_ms INTEGER NOT NULL) WITHOUT ROWID, STRICT;
+            leg TEXT PRIMARY KEY, arrival_ms INTEGER NOT NULL,
+            replaced_by TEXT) WITHOUT ROWID, STRICT;
         """;
 
     private static readonly Backoff s_retry = new(CpoLimits.RetryMin, CpoLimits.RetryMax);
@@ -75,7 +76,17 @@ internal sealed class LegDelays
     /// </summary>
     public bool IsLost(LegId id) => _lost.ContainsKey(id);
 
-    public bool NeedsReplacement(LegId id) => IsLost(id);
+    /// <summary>Returns whether a leg is lost, and no other trip has taken its place.</summary>
+    public bool NeedsReplacement(LegId id) => IsLost(id) && !_database.Read(db => db.Select(
+        "SELECT replaced_by FROM leg_delays WHERE leg = ?1 AND replaced_by IS NOT NULL",
+        row => new TripId(Digest.Parse(row.GetString(0))), $"{id}")).Any(trip =>
+            _ledger.Archive.TryInclude(_ledger.State(), trip)?.Trips.GetValueOrDefault(trip)?.State
+                is not (null or TripState.Refused or TripState.Expired));
+
+    /// <summary>Stores which trip replaces a lost leg, because the ledger does not know that.
+    /// </summary>
+    public void Replace(LegId id, TripId by) => _database.Write(db => db.Execute(
+        "UPDATE leg_delays SET replaced_by = ?2 WHERE leg = ?1", $"{id}", $"{by.Digest}"));
 
     /// <summary>Stores the arrivals of an own driver. They are on disk when it returns.</summary>
     public void Report(IEnumerable<(LegId Leg, Timestamp Arrival)> arrivals)
@@ -199,7 +210,7 @@ internal sealed class LegDelays
         _database.AfterSync(
             () => _arrivals.AddOrUpdate(id, arrival, (_, old) => old > arrival ? old : arrival));
         return db.Execute(
-            "INSERT INTO leg_delays VALUES (?1, ?2) "
+            "INSERT INTO leg_delays VALUES (?1, ?2, NULL) "
             + "ON CONFLICT DO UPDATE SET arrival_ms = max(arrival_ms, ?2)",
             $"{id}", arrival.UnixMs);
     }

@@ -57,7 +57,7 @@ internal sealed class BusinessServices : IAsyncDisposable
 
     public EmspService Emsp { get; private set; } = null!;
 
-    public TripService Trips => field ??= new(Ledger, _options.Unreachable);
+    public TripService Trips => field ??= new(Ledger, _options.Unreachable, Cpo.Delays);
 
     public CpoService Cpo { get; private set; } = null!;
 

@@ -104,6 +104,13 @@ public sealed class DelayTests : IAsyncDisposable
         Assert.NotEmpty(shown.Alternatives!.Value);
         Assert.Equal(0, shown.Fee?.Amount ?? 0);
 
+        AlternativeBody other = notice.Alternatives[0];
+        await ConfirmAsync(SendAsync(RequestOp.Replace, new ReplaceRequest(
+            _leg.Trip, [new(other.Evse, other.Window, other.EnergyWh)], Leg: _leg.Number)));
+        await _network.CrashAsync(EmspId);
+        Assert.Null((await ShowAsync()).Alternatives);
+        Assert.Empty(Notices);
+
         _network.Calls.Reconnect(CpoId);
         await _network.Time.PassAsync(60);
         Assert.Equal((0, CreditReason.Delayed), (Owed, _network.Cpo.Store.FindCreditReason(_leg)));

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Time.Testing;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Handlers;
+using Tomada.Node.Chain;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
@@ -27,7 +27,7 @@ public sealed class AvailabilityTests : IDisposable
         _ledger = new LocalLedger(BrokerWorld.Company, Rules.Default, _wall);
         _until = _ledger.Now().Plus(TimeSpan.FromDays(10));
         Publish();
-        Submitter submitter = new(
+        LedgerSubmitter submitter = new(
             _ledger.Desk with
             {
                 Submit = (body, _) =>
@@ -35,8 +35,7 @@ public sealed class AvailabilityTests : IDisposable
                     _submitted++;
                     return Task.FromResult(_ledger.Submit(body));
                 },
-            },
-            (_, _) => ValueTask.CompletedTask);
+            });
         DueEvses due = new();
         due.Add(s_evse);
         _desk = new AvailabilityHandler(_ledger.Desk, submitter, due, _ => _shown, _wall);

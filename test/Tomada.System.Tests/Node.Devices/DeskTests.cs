@@ -100,15 +100,15 @@ public sealed class DeskTests : IDisposable
     public void A_session_that_was_refused_keeps_no_later_one_waiting()
     {
         SessionId[] sessions = [Confirm(1), Confirm(2)];
-        Submitter submitter = Submitter();
+        LedgerSubmitter submitter = Submitter();
         ChargingHandler desk = new(
             _ledger.Desk with { Now = () => Grid(3) }, submitter, null!, TimeProvider.System);
         desk.Start(sessions.Select((each, i) => Logged(Started(each, Grid(i + 1)))));
         desk.Work(TestContext.Current.CancellationToken);
         Body first = Assert.Single(_submitted);
-        submitter.Ended(new HandlerInput.Submitted(
+        submitter.End(
             $"session {sessions[0]} 0", first, new Submission(
-                default, Outcome.Refused(OutcomeCode.OutOfRules, "at"), "refused")));
+                default, Outcome.Refused(OutcomeCode.OutOfRules, "at"), "refused"));
         desk.Work(TestContext.Current.CancellationToken);
         Assert.Equal(
             sessions[1], Assert.IsType<StartSession>(_submitted[^1]).Start.Session);
@@ -267,7 +267,7 @@ public sealed class DeskTests : IDisposable
 
     private LegAnswers Answers() => new(Undecided());
 
-    private Submitter Submitter() => new(Undecided(), (_, _) => ValueTask.CompletedTask);
+    private LedgerSubmitter Submitter() => new(Undecided());
 
     /// <summary>Remembers what is submitted; nothing of it ends.</summary>
     private HandlerLedger Undecided() => _ledger.Desk with

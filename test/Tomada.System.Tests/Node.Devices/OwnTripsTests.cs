@@ -205,7 +205,7 @@ public sealed class OwnTripsTests : IAsyncLifetime
         return seen;
     }
 
-    private Submitter Submitter(List<Body> submitted) => new(
+    private LedgerSubmitter Submitter(List<Body> submitted) => new(
         _ledger.Desk with
         {
             Submit = (body, ct) =>
@@ -213,8 +213,7 @@ public sealed class OwnTripsTests : IAsyncLifetime
                 submitted.Add(body);
                 return new TaskCompletionSource<Submission>().Task.WaitAsync(ct);
             },
-        },
-        (_, _) => ValueTask.CompletedTask);
+        });
 
     /// <summary>After a long pause the first block ends what is due, and the next lets go of it.
     /// </summary>

@@ -279,7 +279,7 @@ public sealed class RequestHandlerTests : IDisposable
         };
         ReceiptHandler receipts = new(world.Broker, world.Devices, null);
         PlanHandler plans = new(ledger, null!, null, null, NullLogger.Instance);
-        TripService trips = new(ledger, () => _unreachable);
+        TripService trips = new(ledger, () => _unreachable, null!);
         HandlerLoop loop = new(_inputs.Writer);
         _own = new OwnTrips(ledger, world.Devices, world.Store.History);
         _trips = new(

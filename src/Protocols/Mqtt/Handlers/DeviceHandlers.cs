@@ -32,7 +32,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         HandlerLimits.InboxMax);
     private readonly DeviceLog _log;
     private readonly DeviceStore _store;
-    private readonly Submitter _submitter;
+    private readonly LedgerSubmitter _submitter;
     private readonly StationHandler _stations;
     private readonly AvailabilityHandler _availability;
     private readonly StationReservations _reservations;
@@ -67,7 +67,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             broker.KeepsOrder ? TimeSpan.Zero : BrokerLimits.HeldFor, HandlerLimits.CommandRetry);
         _loop = new HandlerLoop(_inputs.Writer);
         _missing = new MissingMessages(broker, _order);
-        _submitter = new Submitter(_ledger, _inputs.Writer.WriteAsync);
+        _submitter = new LedgerSubmitter(_ledger);
         _stations = new(_ledger, broker, options.Cpo.Reservations.Answers, options.Wall);
         _availability = new AvailabilityHandler(
             _ledger, _submitter, _stations.Due, evse => _stations.Shown(evse).Status,
@@ -179,6 +179,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         tasks.AddQueue(
             "device requests", () => IsIdle && _submitter.IsIdle && _loop.IsIdle
                 && _drivers.Extender.IsIdle);
+        tasks.Watch(_submitter.Failed);
         tasks.AddQueue("plans", () => Plans.IsIdle);
         tasks.AddQueue("receipts", () => _receipts.IsIdle);
         tasks.AddQueue("MQTT broker", () => Broker.IsIdle);
@@ -275,9 +276,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
                 Start(skipped.State, ct);
                 _trips.OnSkipped();
                 Broker.AnnounceNode();
-                break;
-            case HandlerInput.Submitted ended:
-                _submitter.Ended(ended);
                 break;
             case HandlerInput.Run run:
                 run.Work();

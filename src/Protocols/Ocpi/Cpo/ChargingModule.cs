@@ -71,10 +71,10 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
             : !charge.IsEnded);
 
     /// <summary>
-    /// Creates the transaction that marks a leg as used, if its driver charged at an EVSE to which
-    /// it could not move, or gave up after a failed attempt. Returns null without such a session.
+    /// Returns the proof that a leg was used, if its driver charged at an EVSE to which it could
+    /// not move, or gave up after a failed attempt. Returns null without such a session.
     /// </summary>
-    public UseLeg? FindLastUse(LegId id, Leg leg)
+    public (byte[] Secret, Timestamp At)? FindLastUse(LegId id, Leg leg)
     {
         if (_charges.FindByPayer(id.ToString()) is not { LegKey: { } key } charge
             || _cpo.Store.Find(charge.SessionId) is not { } session)
@@ -84,7 +84,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
 
         if (charge.IsEnded && session is { IsBillable: false, Backend.Claim: { } claim })
         {
-            return new UseLeg(id, key.Secret, claim.At);
+            return (key.Secret, claim.At);
         }
 
         if (charge.Evse == leg.Request.Evse
@@ -94,7 +94,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
         }
 
         Timestamp earliest = LegReports.StartWindow(_context.Ledger.State().Rules, leg).From;
-        return new UseLeg(id, key.Secret, new[] { session.Report.StartedAt, earliest }.Max());
+        return (key.Secret, new[] { session.Report.StartedAt, earliest }.Max());
     }
 
     /// <summary>Returns whether a leg's driver has presented a card or used the app.</summary>

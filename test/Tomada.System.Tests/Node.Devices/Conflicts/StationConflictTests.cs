@@ -482,7 +482,7 @@ public sealed class StationConflictTests : IAsyncLifetime
             (_, _) => Task.FromResult(true));
         _keeper = new(ledger, new LegWatches(database, ledger), new(), delays.Find);
         _stations = new(ledger, _world.Broker, _keeper.Answers, _wall);
-        _charging = new(ledger, new(ledger, (_, _) => ValueTask.CompletedTask), _stations, _wall);
+        _charging = new(ledger, new(ledger), _stations, _wall);
         _reservations = new(ledger, _keeper, _stations, _charging, _wall);
         _notices = new(ledger, _world.Broker, _world.Devices, delays, _ => null);
         _orders = new(ledger, _world.Broker, _stations, _wall);

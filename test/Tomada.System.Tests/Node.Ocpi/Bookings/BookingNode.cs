@@ -245,7 +245,7 @@ internal sealed class BookingNode : IAsyncDisposable
         Context = TestContexts.Create(
             OcpiDatabase.Open(_folder.FullName, OcpiModules.Tables), Ledger.Desk);
         Module = new BookingsModule(
-            Context, new SessionsConfig(), new TripService(Ledger.Desk, () => []), null!,
+            Context, new SessionsConfig(), new TripService(Ledger.Desk, () => [], null!), null!,
             () => new HistoryView(Ledger.State, _history));
         _stop = new CancellationTokenSource();
         _running = Module.RunAsync(_stop.Token);

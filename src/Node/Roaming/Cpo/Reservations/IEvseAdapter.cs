@@ -52,5 +52,5 @@ internal sealed record EvseReport(EvseObservation Seen)
 
     /// <summary>Finds the proof that the driver has used the leg without a reserved session.
     /// </summary>
-    public Func<UseLeg?>? FindUse { get; init; }
+    public Func<(byte[] Secret, Timestamp At)?>? FindUse { get; init; }
 }

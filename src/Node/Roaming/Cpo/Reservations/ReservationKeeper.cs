@@ -138,8 +138,8 @@ internal sealed class ReservationKeeper(
         (Trip trip, LegWatch watch, Timestamp now) =
             (state.Trips[id.Trip], watches[id], ledger.Now());
         LegEnding ending = watch.FindEnding(state, trip, leg, report.HasTried, now, _startedAt);
-        if (ending.CountsOtherEvse && report.FindUse?.Invoke() is { } use
-            && LegReports.Check(state, use, now) is null)
+        if (ending.CountsOtherEvse && report.FindUse?.Invoke() is var (secret, at)
+            && new UseLeg(id, secret, at) is var use && LegReports.Check(state, use, now) is null)
         {
             Submit(id, use, ct);
             return true;

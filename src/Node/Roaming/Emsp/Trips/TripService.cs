@@ -13,8 +13,9 @@ namespace Tomada.Node.Roaming.Emsp.Trips;
 /// </summary>
 /// <param name="ledger">The ledger.</param>
 /// <param name="unreachable">Returns the members whose nodes do not respond.</param>
+/// <param name="delays">Knows the legs that were freed despite a reported delay.</param>
 internal sealed class TripService(
-    HandlerLedger ledger, Func<ImmutableSortedSet<CompanyId>> unreachable)
+    HandlerLedger ledger, Func<ImmutableSortedSet<CompanyId>> unreachable, LegDelays delays)
 {
     private const string Probe = "probe";
 
@@ -35,6 +36,12 @@ internal sealed class TripService(
         LedgerState state, ReserveRequest request, ImmutableArray<byte[]> secrets,
         (TripId Trip, int? Leg)? replaced)
     {
+        // The ledger cannot replace a freed leg, so its replacement is a trip of its own.
+        Trip? old = replaced is var (trip, _) ? state.Trips.GetValueOrDefault(trip) : null;
+        Leg[] named = [.. (old?.Legs ?? []).Where(x => x.Number == (replaced?.Leg ?? x.Number))];
+        List<LegId> lost = [.. named.Where(leg => leg.State == LegState.Unused)
+            .Select(leg => new LegId(old!.Id, leg.Number)).Where(x => delays.NeedsReplacement(x))];
+        replaced = lost.Count > 0 && !named.Any(leg => leg.IsReplaceable) ? null : replaced;
         ProposeTrip proposal = new(
             ReservationMaking.Pseudonym(),
             ReservationMaking.PriorityOf(state, ledger.Self, request),
@@ -43,7 +50,9 @@ internal sealed class TripService(
             replaced?.Trip,
             WaitMaking.Make(state, ledger.Now(), request, secrets),
             replaced?.Leg);
-        return (ledger.Prepare(proposal), proposal.Legs);
+        Transaction prepared = ledger.Prepare(proposal);
+        lost.ForEach(leg => delays.Replace(leg, new(new UnsignedTransaction(prepared).Id.Digest)));
+        return (prepared, proposal.Legs);
     }
 
     public Transaction Cancel(TripId trip, int? leg) => ledger.Prepare(new CancelTrip(trip, leg));

@@ -19,7 +19,7 @@ namespace Tomada.Node.Handlers.Charging;
 /// a gap is asked for again. What the ledger has is read from its state, never remembered.
 /// </summary>
 internal sealed class ChargingHandler(
-    HandlerLedger ledger, Submitter submitter, StationHandler stations, TimeProvider wall,
+    HandlerLedger ledger, LedgerSubmitter submitter, StationHandler stations, TimeProvider wall,
     SignedValueService? signed = null)
 {
     // After a move, the old EVSE and the new one can each have a session with the same id.
@@ -122,7 +122,13 @@ internal sealed class ChargingHandler(
                     continue;
                 }
 
-                submitter.Submit(KeyOf(id, next), TransactionOf(body, known), ct);
+                // The same message may have been applied since the state was read.
+                string key = KeyOf(id, next);
+                if (!submitter.IsRunning(key)
+                    && ledger.State().Sessions.GetValueOrDefault(id) == known)
+                {
+                    submitter.TryStart(key, TransactionOf(body, known), ct);
+                }
             }
             else if (!waiting.IsEmpty && waiting.MayAsk(next, wall)
                 && !stations.Resend(waiting.Evse, id, next))
@@ -220,7 +226,7 @@ internal sealed class ChargingHandler(
                 && !IsAhead(state, id) && !IsElsewhere(state, id, evse)
                 && (!earliest.TryGetValue(start.Evse, out SessionBody? other)
                     || start.At < other.At)
-                && !submitter.WasRefused(KeyOf(id, 0)))
+                && !submitter.WasRejected(KeyOf(id, 0)))
             {
                 earliest[start.Evse] = start;
             }

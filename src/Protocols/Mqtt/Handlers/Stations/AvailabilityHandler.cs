@@ -12,7 +12,7 @@ namespace Tomada.Node.Handlers.Stations;
 /// which the operator sets, or the end of the offer.
 /// </summary>
 internal sealed class AvailabilityHandler(
-    HandlerLedger ledger, Submitter submitter, DueEvses due,
+    HandlerLedger ledger, LedgerSubmitter submitter, DueEvses due,
     Func<EvseId, EvseStatus> shown, TimeProvider wall)
 {
     private readonly FaultWatch _faults = new(Capabilities.Station, shown, wall);
@@ -39,7 +39,7 @@ internal sealed class AvailabilityHandler(
         {
             (Evse evse, bool isFault) = (state.Evses[id], _faults.IsFaulted(id));
             Availability to = isFault ? Availability.OutOfOrder : Availability.Available;
-            submitter.Submit(
+            submitter.TryStart(
                 $"availability {id} {_changes++}",
                 new SetEvseAvailability(id, to, evse.AvailableUntil, evse.Reservable), ct);
         }

@@ -1,53 +1,49 @@
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
-using Tomada.Node.Chain;
 using Tomada.Node.Handlers;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Devices.Tests;
+namespace Tomada.Node.Chain.Tests.Deciding;
 
-public class SubmitterTests
+public class BackgroundSubmissionTests
 {
     private static readonly CancellationToken s_never = CancellationToken.None;
     private static readonly int s_firstRejectionTicks =
         (int)(SubmitLimits.RejectedMin / HandlerLimits.Tick);
 
     private readonly FakeTimeProvider _clock = new();
-    private readonly List<HandlerInput> _told = [];
     private int _submitted;
 
     [Fact]
     public void What_got_into_no_block_rests_before_it_is_submitted_again()
     {
-        Submitter submitter = Submitter(() => new Submission(default, null, "busy"));
-        submitter.Submit("duty", new ClosePeriod(1), s_never);
-        submitter.Ended(Assert.IsType<HandlerInput.Submitted>(Assert.Single(_told)));
+        LedgerSubmitter submitter = Submitter(() => new Submission(default, null, "busy"));
+        submitter.TryStart("duty", new ClosePeriod(1), s_never);
         for (int i = 1; i < SubmitLimits.UndecidedMin / HandlerLimits.Tick; i++)
         {
             _clock.Advance(HandlerLimits.Tick);
-            submitter.Submit("duty", new ClosePeriod(1), s_never);
+            submitter.TryStart("duty", new ClosePeriod(1), s_never);
         }
 
         Assert.Equal(1, _submitted);
         _clock.Advance(HandlerLimits.Tick);
-        submitter.Submit("duty", new ClosePeriod(1), s_never);
+        submitter.TryStart("duty", new ClosePeriod(1), s_never);
         Assert.Equal(2, _submitted);
     }
 
     [Fact]
     public void What_a_rule_refused_rests_longer_each_time_and_is_not_given_up()
     {
-        Submitter submitter = Submitter(() => new Submission(
+        LedgerSubmitter submitter = Submitter(() => new Submission(
             default, Outcome.Refused(OutcomeCode.WrongState, "not open"), "refused"));
         List<int> triedAt = [];
         for (int tick = 0; tick < 10 * s_firstRejectionTicks; tick++)
         {
             int before = _submitted;
-            submitter.Submit("duty", new ClosePeriod(1), s_never);
+            submitter.TryStart("duty", new ClosePeriod(1), s_never);
             if (_submitted > before)
             {
                 triedAt.Add(tick / s_firstRejectionTicks);
-                submitter.Ended((HandlerInput.Submitted)_told[^1]);
             }
 
             _clock.Advance(HandlerLimits.Tick);
@@ -59,13 +55,11 @@ public class SubmitterTests
     [Fact]
     public void What_made_a_rule_throw_rests_like_what_a_rule_refused()
     {
-        Submitter submitter = Submitter(
+        LedgerSubmitter submitter = Submitter(
             () => new Submission(default, null, "a rule failed") { HasFailed = true });
         for (int tick = 0; tick < 10 * s_firstRejectionTicks; tick++)
         {
-            submitter.Submit("duty", new ClosePeriod(1), s_never);
-            _told.ForEach(ended => submitter.Ended((HandlerInput.Submitted)ended));
-            _told.Clear();
+            submitter.TryStart("duty", new ClosePeriod(1), s_never);
             _clock.Advance(HandlerLimits.Tick);
         }
 
@@ -75,34 +69,33 @@ public class SubmitterTests
     [Fact]
     public void Another_body_under_the_key_of_a_refused_one_is_submitted_at_once()
     {
-        Submitter submitter = Submitter(() => new Submission(
+        LedgerSubmitter submitter = Submitter(() => new Submission(
             default, Outcome.Refused(OutcomeCode.WrongState, "not open"), "refused"));
-        submitter.Submit("duty", new ClosePeriod(1), s_never);
-        submitter.Ended((HandlerInput.Submitted)_told[^1]);
-        submitter.Submit("duty", new ClosePeriod(2), s_never);
+        submitter.TryStart("duty", new ClosePeriod(1), s_never);
+        submitter.TryStart("duty", new ClosePeriod(2), s_never);
         Assert.Equal(2, _submitted);
     }
 
     [Fact]
     public void What_a_rule_refused_is_not_submitted_again_at_once()
     {
-        Submitter submitter = Submitter(() => new Submission(
+        LedgerSubmitter submitter = Submitter(() => new Submission(
             default, Outcome.Refused(OutcomeCode.WrongState, "not open"), "refused"));
-        submitter.Submit("duty", new ClosePeriod(1), s_never);
-        submitter.Ended(Assert.IsType<HandlerInput.Submitted>(Assert.Single(_told)));
-        submitter.Submit("duty", new ClosePeriod(1), s_never);
+        submitter.TryStart("duty", new ClosePeriod(1), s_never);
+        submitter.TryStart("duty", new ClosePeriod(1), s_never);
         Assert.Equal(1, _submitted);
     }
 
     [Fact]
-    public void A_defect_while_submitting_reaches_the_desks()
+    public void A_defect_while_submitting_stops_the_node()
     {
         InvariantBrokenException defect = new("a text fits");
-        Submitter(() => throw defect).Submit("duty", new ClosePeriod(1), s_never);
-        Assert.Same(defect, Assert.IsType<HandlerInput.Failed>(Assert.Single(_told)).Why);
+        LedgerSubmitter submitter = Submitter(() => throw defect);
+        submitter.TryStart("duty", new ClosePeriod(1), s_never);
+        Assert.Same(defect, submitter.Failed.Exception?.InnerException);
     }
 
-    private Submitter Submitter(Func<Submission> end) => new(
+    private LedgerSubmitter Submitter(Func<Submission> end) => new(
         new HandlerLedger(
             CompanyId.Parse("br-aaa"),
             () => throw new InvalidOperationException("not needed"),
@@ -113,10 +106,5 @@ public class SubmitterTests
                 return Task.FromResult(end());
             },
             (_, _) => throw new InvalidOperationException("not needed"),
-            _clock),
-        (input, _) =>
-        {
-            _told.Add(input);
-            return ValueTask.CompletedTask;
-        });
+            _clock));
 }
