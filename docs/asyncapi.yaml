@@ -6523,6 +6523,8 @@ components:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
           description: "a time such as 2026-11-23T14:00:00.000Z"
+        preview:
+          type: ["boolean","null"]
       required: ["plan","stops"]
     reply-check:
       type: "object"
@@ -6593,6 +6595,10 @@ components:
                     required: ["amount","currency"]
                   connector:
                     type: ["integer","null"]
+                  arrival:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                 required: ["evse","window","arrivalSocPermille","departure","departureSocPermille","energyWh"]
               minItems: 0
               maxItems: 16
@@ -6783,6 +6789,8 @@ components:
           type: ["integer","null"]
           minimum: 1
           maximum: 2147483647
+        preview:
+          type: ["boolean","null"]
       required: ["legs","arrival"]
     reply-late:
       type: "object"
