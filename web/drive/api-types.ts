@@ -81,6 +81,7 @@ export interface Requests {
     started?: boolean;
     move?: boolean;
     endedAt?: string;
+    preview?: boolean;
   };
   costs: {
     trip: string;
@@ -100,6 +101,7 @@ export interface Requests {
     legs: unknown[];
     arrival: string;
     stayMs?: number;
+    preview?: boolean;
   };
   plan: {
     from: string;
@@ -534,6 +536,7 @@ export interface Replies {
         currency: string;
       };
       connector?: number;
+      arrival?: string;
     }[];
     arrival?: string;
     arrivalSocPermille?: number;
