@@ -228,6 +228,7 @@ test('a changed trip is checked and planned again, and one charger is reserved',
     await button(page, 'I am running late').click();
     await expect(dialog(page)).toContainText('You would arrive in Recife');
     await expect(dialog(page)).not.toContainText('Replaces your reservation');
+    await expect(button(page, 'Report delay')).toBeEnabled();
     await glance(page, 'a short delay');
   });
 

@@ -92,8 +92,8 @@ internal sealed class LegDelays
     public void Report(IEnumerable<(LegId Leg, Timestamp Arrival)> arrivals)
     {
         LedgerState state = _ledger.State();
-        (LegId Leg, Timestamp Arrival)[] news = [.. arrivals.Where(each => !(Find(each.Leg)
-            >= each.Arrival) && DelayPolicy.IsDelay(state, each.Leg, each.Arrival, _ledger.Now()))];
+        (LegId Leg, Timestamp Arrival)[] news = [.. arrivals.Where(x =>
+            !(Find(x.Leg) >= x.Arrival) && DelayPolicy.IsDelay(state, x.Leg, x.Arrival))];
         if (news.Length > 0)
         {
             _database.Write(db => news.Sum(each => Save(db, each.Leg, each.Arrival)));

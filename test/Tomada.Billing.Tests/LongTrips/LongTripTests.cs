@@ -57,6 +57,7 @@ public sealed class LongTripTests
     [InlineData(11_071)]
     [InlineData(11_266)]
     [InlineData(12_176)]
+    [InlineData(116_017, false)]
     [InlineData(500_631)]
     [InlineData(710_220)]
     [InlineData(710_616)]

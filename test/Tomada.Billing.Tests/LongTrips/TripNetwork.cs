@@ -72,7 +72,7 @@ internal sealed record TripNetwork
     public Reply Check(CheckRequest request)
     {
         Reply reply = _planning.Check(default, request, World);
-        Expect(ReportedDelay.ListArrivals(request, reply));
+        Expect(ReportedDelay.ListArrivals(request, reply, Now));
         return reply;
     }
 
@@ -209,7 +209,7 @@ internal sealed record TripNetwork
     private void Expect(IEnumerable<(LegId Leg, Timestamp Arrival)> arrivals) =>
         _arrivals = _arrivals.SetItems(
             from each in arrivals
-            where DelayPolicy.IsDelay(State, each.Leg, each.Arrival, Now)
+            where DelayPolicy.IsDelay(State, each.Leg, each.Arrival)
             where each.Arrival > _arrivals.GetValueOrDefault(each.Leg)
             select KeyValuePair.Create(each.Leg, each.Arrival));
 

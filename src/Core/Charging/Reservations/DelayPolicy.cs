@@ -9,11 +9,10 @@ namespace Tomada.Charging;
 /// </summary>
 public static class DelayPolicy
 {
-    /// <summary>Returns whether an arrival is a delay of a leg that the driver still holds. An
-    /// arrival that is not in the future shows only that the driver is overdue.</summary>
-    public static bool IsDelay(LedgerState state, LegId id, Timestamp arrival, Timestamp now) =>
+    /// <summary>Returns whether an arrival is a delay of a leg that the driver holds.</summary>
+    public static bool IsDelay(LedgerState state, LegId id, Timestamp arrival) =>
         state.FindLeg(id) is { State: LegState.Confirmed, GivenUpAt: null } leg
-        && arrival > now && arrival > leg.Request.Window.From;
+        && arrival > leg.Request.Window.From;
 
     /// <summary>Returns the time from which the CPO may free a leg's EVSE.</summary>
     public static Timestamp FreeFrom(Trip trip, Leg leg, Timestamp? arrival) => new(Math.Max(

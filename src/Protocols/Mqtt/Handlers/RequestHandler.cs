@@ -156,7 +156,7 @@ internal sealed class RequestHandler(
                         envelope.Id, check, held, planOf?.Invoke(message.From),
                         reply =>
                         {
-                            delays.Report(ReportedDelay.ListArrivals(check, reply));
+                            delays.Report(ReportedDelay.ListArrivals(check, reply, ledger.Now()));
                             return answer(reply);
                         },
                         ct));

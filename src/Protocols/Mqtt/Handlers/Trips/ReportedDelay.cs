@@ -42,7 +42,8 @@ internal sealed class ReportedDelay(
     }
 
     /// <summary>Lists the arrivals that a check reports, also at the stops after a delay.</summary>
-    public static IEnumerable<(LegId, Timestamp)> ListArrivals(CheckRequest request, Reply reply)
+    public static IEnumerable<(LegId, Timestamp)> ListArrivals(
+        CheckRequest request, Reply reply, Timestamp now)
     {
         bool isReport = request.Preview != true && request.Stops.All(each => each.Instead is null)
             && (request.EndedAt is not null || request.Stops.Any(each => each.Arrival is not null));
@@ -51,14 +52,16 @@ internal sealed class ReportedDelay(
             return [];
         }
 
-        // A window begins a little before the planned arrival, which is no delay.
+        // A window begins a little before the planned arrival, which is no delay. A computed
+        // arrival at the present time shows only that the driver is overdue.
         TimeSpan onTime = RoutingLimits.SlackBefore + RoutingLimits.Grid;
         return
             from each in request.Stops.Index().Skip(request.Started == true ? 1 : 0)
             let stop = each.Item
             let arrival = stop.Arrival ?? rest.Stops.ElementAtOrDefault(each.Index)?.Arrival
             where stop.Leg is not null
-            where stop.Arrival is not null || arrival > stop.Window.From.Plus(onTime)
+            where stop.Arrival is not null
+                || (arrival > stop.Window.From.Plus(onTime) && arrival > now)
             select (stop.Leg!.Value, arrival!.Value);
     }
 
