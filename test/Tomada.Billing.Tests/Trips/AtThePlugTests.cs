@@ -2,8 +2,6 @@ using Tomada.Demo.Cars;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;
-using Tomada.Node.Handlers;
-using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 

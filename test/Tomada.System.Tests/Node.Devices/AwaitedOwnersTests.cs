@@ -2,7 +2,6 @@ using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;
 

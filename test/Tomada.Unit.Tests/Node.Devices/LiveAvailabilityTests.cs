@@ -5,7 +5,6 @@ using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Handlers.Plans;
-using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Keys;
 using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;

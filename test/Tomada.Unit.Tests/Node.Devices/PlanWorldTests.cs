@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Plans;
-using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 using Tomada.Routing;

@@ -3,7 +3,6 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Plans;
-using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
 using static Tomada.Testing.LedgerWorld;

@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Handlers;
-using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
