@@ -4,29 +4,9 @@ namespace Tomada.Ledger;
 /// The chain follows an edition that this version does not support. The chain is valid, and a newer
 /// version continues where this one stopped.
 /// </summary>
-public sealed class LaterEditionException : Exception
+/// <param name="edition">The edition that the chain follows.</param>
+public sealed class LaterEditionException(Edition edition) : Exception(Explain(edition))
 {
-    public LaterEditionException()
-        : this(new Edition(Edition.Newest.Number + 1))
-    {
-    }
-
-    public LaterEditionException(string message)
-        : base(message)
-    {
-    }
-
-    public LaterEditionException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-    }
-
-    /// <param name="edition">The edition that the chain follows.</param>
-    public LaterEditionException(Edition edition)
-        : base(Explain(edition))
-    {
-    }
-
     /// <summary>Describes the problem and what to do about it.</summary>
     public static string Explain(Edition edition) =>
         $"The network follows {edition} of the ledger rules, but this version of Tomada supports "

@@ -58,10 +58,6 @@ public ref struct InvariantRule
 /// <summary>A rule that can only be broken by a defect was broken; the node must stop.</summary>
 public sealed class InvariantBrokenException : Exception
 {
-    public InvariantBrokenException()
-    {
-    }
-
     public InvariantBrokenException(string rule)
         : base($"Invariant broken: {rule}.")
     {

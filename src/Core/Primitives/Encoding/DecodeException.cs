@@ -10,21 +10,9 @@ public sealed class DecodeException : Exception
 {
     private readonly string _what;
 
-    public DecodeException()
-        : this("is malformed")
-    {
-    }
-
     public DecodeException(string message)
         : this(message, string.Empty)
     {
-    }
-
-    public DecodeException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-        _what = message;
-        Path = string.Empty;
     }
 
     private DecodeException(string what, string path)

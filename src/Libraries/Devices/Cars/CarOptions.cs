@@ -103,13 +103,8 @@ public abstract record CarEvent(string Car)
 }
 
 /// <summary>A drive could not be finished.</summary>
-public sealed class DriveFailedException : Exception
+public sealed class DriveFailedException(string why) : Exception(why)
 {
-    public DriveFailedException(string why)
-        : base(why)
-    {
-    }
-
     /// <summary>Whether the reservation had not begun by the station's clock.</summary>
     internal bool IsEarly { get; init; }
 }

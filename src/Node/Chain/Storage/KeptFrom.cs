@@ -41,13 +41,7 @@ public sealed record KeptFrom(
 }
 
 /// <summary>What was asked for is older than what this node keeps.</summary>
-public sealed class NotKeptException : Exception
-{
-    /// <param name="height">The first block that is kept.</param>
-    public NotKeptException(long height)
-        : base(string.Create(
-            CultureInfo.InvariantCulture,
-            $"This node keeps blocks from height {height} on; ask another member for older ones."))
-    {
-    }
-}
+/// <param name="height">The first block that is kept.</param>
+public sealed class NotKeptException(long height) : Exception(string.Create(
+    CultureInfo.InvariantCulture,
+    $"This node keeps blocks from height {height} on; ask another member for older ones."));

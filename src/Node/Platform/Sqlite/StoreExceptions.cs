@@ -4,18 +4,8 @@ namespace Tomada.Node.Sqlite;
 /// A write did not reach the disk. The disk's contents are now unknown, so nothing is retried: the
 /// node stops, and the next start reads what is really there.
 /// </summary>
-public sealed class StoreFailedException : Exception
-{
-    public StoreFailedException(string message)
-        : base(message)
-    {
-    }
-
-    public StoreFailedException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-    }
-}
+public sealed class StoreFailedException(string message, Exception? innerException = null)
+    : Exception(message, innerException);
 
 /// <summary>A record does not match its checksum, because of a disk fault or tampering.</summary>
 public sealed class StoreCorruptException : Exception

@@ -11,18 +11,8 @@ namespace Tomada.Audit;
 public delegate Task<byte[]?> FetchFile(string path, CancellationToken stop);
 
 /// <summary>The place does not answer, or not with what was asked for.</summary>
-public sealed class LogUnreachableException : Exception
-{
-    public LogUnreachableException(string message)
-        : base(message)
-    {
-    }
-
-    public LogUnreachableException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-    }
-}
+public sealed class LogUnreachableException(string message, Exception? innerException = null)
+    : Exception(message, innerException);
 
 /// <summary>
 /// A node's public files over HTTP. Waits as long as the node asks to (Retry-After), at most

@@ -1,10 +1,5 @@
 namespace Tomada.Node.Storage.States;
 
 /// <summary>The state history is damaged. It can be rebuilt from the blocks.</summary>
-public sealed class StateDamagedException : Exception
-{
-    public StateDamagedException(string path)
-        : base($"The state history in {path} is damaged. Stop the node and run 'tomada rebuild'.")
-    {
-    }
-}
+public sealed class StateDamagedException(string path) : Exception(
+    $"The state history in {path} is damaged. Stop the node and run 'tomada rebuild'.");
