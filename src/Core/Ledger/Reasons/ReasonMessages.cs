@@ -35,9 +35,6 @@ public static partial class ReasonMessages
             : t["", "A rede recusou a operação. Detalhes em inglês: "]
                 + (outcome.Text ?? outcome.Code.ToString());
 
-    /// <summary>Returns the message with its values. Times are in UTC, in ISO 8601.</summary>
-    public static string Of(Reason reason) => Of(reason, Language.English);
-
     private static string Of(Reason reason, Language t)
     {
         ReasonTexts texts = Texts[reason.Code];

@@ -325,10 +325,6 @@ public sealed class ControlClient : IDisposable
         PostAsync<EnrolAnswer>("devices", Json(device), stop);
 
     /// <summary>Creates a token with which a device enrolls itself.</summary>
-    public Task<EnrolAnswer> TokenAsync(string kind, string id, CancellationToken stop) =>
-        TokenAsync(new(kind, id), stop);
-
-    /// <inheritdoc cref="TokenAsync(string, string, CancellationToken)"/>
     public Task<EnrolAnswer> TokenAsync(EnrollDeviceRequest device, CancellationToken stop) =>
         PostAsync<EnrolAnswer>("devices/tokens", Json(device), stop);
 
