@@ -13,10 +13,7 @@ public static class DeviceKeyReset
     /// <exception cref="UserException">No key is missing.</exception>
     public static IReadOnlyCollection<string> Run(string dataDirectory)
     {
-        if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? config, out string? why))
-        {
-            throw UserException.Configuration(why);
-        }
+        NodeConfig config = NodeConfig.Load(dataDirectory);
 
         if (DeviceKeys.Missing(dataDirectory) is [])
         {

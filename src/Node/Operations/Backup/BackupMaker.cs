@@ -70,10 +70,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
 
     private BackupManifest Make(string? path, Action<string, BackupManifest, Lineage> write)
     {
-        if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? config, out string? why))
-        {
-            throw UserException.Configuration(why);
-        }
+        NodeConfig config = NodeConfig.Load(dataDirectory);
 
         // A backup without a database would push out those that have it.
         if (LostFiles.ListUnusable(dataDirectory) is [var lost, ..])

@@ -214,6 +214,20 @@ public sealed record NodeConfig(
         [NotNullWhen(false)] out string? why) =>
         TryLoad(dataDirectory, [], out config, out why);
 
+    /// <summary>Loads the settings, with the overrides of this process's environment.</summary>
+    /// <exception cref="UserException">They are missing or invalid.</exception>
+    public static NodeConfig Load(string dataDirectory) =>
+        TryLoad(dataDirectory, out NodeConfig? config, out string? why)
+            ? config
+            : throw UserException.Configuration(why);
+
+    /// <summary>Loads the settings as the file has them.</summary>
+    /// <exception cref="UserException">They are missing or invalid.</exception>
+    public static NodeConfig LoadFile(string dataDirectory) =>
+        TryLoadFile(dataDirectory, out NodeConfig? config, out string? why)
+            ? config
+            : throw UserException.Configuration(why);
+
     private static bool TryLoad(
         string dataDirectory,
         Dictionary<string, string> variables,

@@ -110,10 +110,7 @@ internal static class BackupCommand
             return BackupConsole.ReadPassphrase(named);
         }
 
-        if (!NodeConfig.TryLoad(data, out NodeConfig? config, out string? why))
-        {
-            throw UserException.Configuration(why);
-        }
+        NodeConfig config = NodeConfig.Load(data);
 
         return config.Backup?.PassphraseFile is { } own
             ? BackupConsole.ReadPassphrase(

@@ -69,10 +69,7 @@ internal static class BrokerCommand
 
     private static int Write(string directory, MosquittoListeners listen)
     {
-        if (!NodeConfig.TryLoad(directory, out NodeConfig? config, out string? why))
-        {
-            throw UserException.Configuration(why);
-        }
+        NodeConfig config = NodeConfig.Load(directory);
 
         // A new authority here would hide the loss of the old one from the node's check.
         if (DeviceKeys.Missing(directory) is [{ } missing, ..]

@@ -328,10 +328,7 @@ internal static class InitCommand
     /// </summary>
     private static int Keep(string directory, CompanyId company, string network)
     {
-        if (!NodeConfig.TryLoadFile(directory, out NodeConfig? config, out string? why))
-        {
-            throw UserException.Configuration(why);
-        }
+        NodeConfig config = NodeConfig.LoadFile(directory);
 
         if (config.Company != company || config.Network.Name != network)
         {

@@ -27,7 +27,7 @@ internal static class KeyReplacementCommands
         command.SetAction(parsed =>
         {
             string directory = parsed.GetRequiredValue(data).FullName;
-            NodeConfig config = ReadConfig(directory);
+            NodeConfig config = NodeConfig.Load(directory);
             RecoveryKeyFile? signer = parsed.GetValue(recovery) is { } file
                 ? RecoveryKeyFile.Read(file, config.Company)
                 : null;
@@ -55,7 +55,7 @@ internal static class KeyReplacementCommands
         command.SetAction(parsed =>
         {
             string directory = parsed.GetRequiredValue(data).FullName;
-            _ = ReadConfig(directory);
+            _ = NodeConfig.Load(directory);
             using DataLock stopped = DataLock.Take(directory);
             if (ReplacementKeys.Switch(directory))
             {
@@ -129,9 +129,4 @@ internal static class KeyReplacementCommands
 
         return request;
     }
-
-    private static NodeConfig ReadConfig(string directory) =>
-        NodeConfig.TryLoad(directory, out NodeConfig? config, out string? why)
-            ? config
-            : throw UserException.Configuration(why);
 }

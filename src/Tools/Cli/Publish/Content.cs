@@ -104,10 +104,7 @@ internal static class Content
     }
 
     /// <summary>Returns the company that owns a data directory.</summary>
-    public static CompanyId CompanyOf(string folder) =>
-        NodeConfig.TryLoad(folder, out NodeConfig? config, out string? why)
-            ? config.Company
-            : throw UserException.Configuration(why);
+    public static CompanyId CompanyOf(string folder) => NodeConfig.Load(folder).Company;
 
     private static byte[] ReadInput()
     {

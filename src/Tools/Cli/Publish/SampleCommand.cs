@@ -81,10 +81,7 @@ internal sealed record SampleValues(
         (string company, string broker) = ("br-aaa", "127.0.0.1:1883");
         if (data is not null)
         {
-            if (!NodeConfig.TryLoad(data, out NodeConfig? config, out string? why))
-            {
-                throw UserException.Configuration(why);
-            }
+            NodeConfig config = NodeConfig.Load(data);
 
             company = config.Company.Value;
             broker = NodeEndpoints.TryLoad(data)?.Mqtt ?? config.Mqtt.Listen?.ToString() ?? broker;

@@ -86,10 +86,7 @@ public sealed class DemoCompany : IAsyncDisposable
     {
         // A node that someone else has stopped has removed its file.
         NodeEndpoints bound = NodeEndpoints.TryLoad(DataDirectory) ?? _bound ?? Endpoints;
-        if (!NodeConfig.TryLoadFile(DataDirectory, out NodeConfig? config, out string? why))
-        {
-            throw UserException.Configuration(why);
-        }
+        NodeConfig config = NodeConfig.LoadFile(DataDirectory);
 
         NodeConfig kept = config with
         {

@@ -44,10 +44,7 @@ public static class DemoDevices
 
     private static async Task<DemoCompany> OpenAsync(string directory, CancellationToken stop)
     {
-        if (!NodeConfig.TryLoad(directory, out NodeConfig? config, out string? why))
-        {
-            throw UserException.Configuration(why);
-        }
+        NodeConfig config = NodeConfig.Load(directory);
 
         await WaitForNetworkAsync(directory, stop);
         DemoCompany company = new(config.Company, config.Name, Path.Combine(directory, Folder))
