@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Tomada.Api.Control;
 using Tomada.Demo.Cars;
 using Tomada.Primitives;
 
@@ -13,6 +14,11 @@ internal static class Options
         Description = "The company's data directory.",
         Required = true,
     };
+
+    /// <summary>Connects to the node of the directory that a <see cref="Data"/> option names.
+    /// </summary>
+    public static ControlClient OpenControl(this ParseResult parsed, Option<DirectoryInfo> data) =>
+        ControlClient.Open(parsed.GetRequiredValue(data).FullName);
 
     public static Option<CompanyId> Company() => new("--company")
     {

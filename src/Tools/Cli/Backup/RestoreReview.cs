@@ -38,8 +38,7 @@ internal static class RestoreReview
         Command command = new("status", StatusHelp) { data, json };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             RestoreAnswer status = await control.RestoreAsync(stop);
             if (parsed.GetValue(json))
             {
@@ -84,8 +83,7 @@ internal static class RestoreReview
                     "Name devices, or give --stations, --cars, --cards, --all or --compared.");
             }
 
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             RestoreAnswer left = await control.ConfirmRestoreAsync(request, stop);
             Console.WriteLine($"Confirmed. {Suspended(left, "Still suspended")}");
             WriteStaff(left);

@@ -26,8 +26,7 @@ internal static class ShippingCommand
         Command command = new("shipping", Help) { data, json };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             ShippingAnswer status = await control.ShippingAsync(stop);
             Console.WriteLine(parsed.GetValue(json)
                 ? JsonSerializer.Serialize(status, ControlJson.Default.ShippingAnswer)

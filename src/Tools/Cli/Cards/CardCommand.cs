@@ -91,8 +91,7 @@ internal static class CardCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             OwnCardAnswer card = await control.AddCardAsync(
                 new AddCardRequest(
                     parsed.GetRequiredValue(id), parsed.GetValue(type), parsed.GetValue(label),
@@ -120,8 +119,7 @@ internal static class CardCommand
             CardsRequest selection = selector.Read(parsed) ?? throw new UserException(
                 ExitCodes.Usage,
                 "No card is selected. Give its ID, --number, --label or --driver.");
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             long[] numbers = (await send(control)(selection, stop)).Numbers;
             Console.WriteLine(numbers.Length switch
             {

@@ -51,8 +51,7 @@ internal static class CardSharing
                     ExitCodes.Usage, "Give exactly one of the members' IDs, --all and --none.");
             }
 
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             WriteSummary(await control.ShareCardsAsync(
                 parsed.GetValue(all) ? new(All: true) : new(Companies: named), stop));
             return ExitCodes.Passed;
@@ -67,8 +66,7 @@ internal static class CardSharing
         Command command = new("status", StatusHelp) { data, json };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             CardStatusAnswer status = await control.CardStatusAsync(stop);
             if (parsed.GetValue(json))
             {

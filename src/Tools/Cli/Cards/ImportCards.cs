@@ -42,8 +42,7 @@ internal static class ImportCards
         command.SetAction(async (parsed, stop) =>
         {
             await using FileStream csv = Open(parsed.GetRequiredValue(file));
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             CardImportOptions options =
                 new(parsed.GetValue(replace), parsed.GetValue(ignore), parsed.GetValue(dateOrder));
             ImportCardsAnswer result =

@@ -38,8 +38,7 @@ internal static class ListCards
         {
             ListCardsRequest request =
                 new(selector.Read(parsed), parsed.GetValue(after), parsed.GetValue(showIds));
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             CardPageAnswer page = await control.CardsAsync(request, stop);
             if (parsed.GetValue(json))
             {

@@ -315,8 +315,7 @@ internal static class BankCommand
         command.Add(data);
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             return await run(parsed, await CompanyNode.ReadAsync(control, stop));
         });
         return command;

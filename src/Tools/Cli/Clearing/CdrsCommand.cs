@@ -69,7 +69,7 @@ internal static class CdrsCommand
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
-        using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+        using ControlClient control = parsed.OpenControl(s_data);
         CdrFilter filter = new(
             parsed.GetValue(s_all)
                 ? null

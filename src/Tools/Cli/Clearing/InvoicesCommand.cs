@@ -100,7 +100,7 @@ internal static class InvoicesCommand
             throw new UserException(ExitCodes.Usage, "use either --issue or --replace");
         }
 
-        using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+        using ControlClient control = parsed.OpenControl(s_data);
         InvoiceListAnswer list = await (issues || replaced is not null
             ? control.IssueInvoicesAsync(
                 period, new(buyer, language, replaced, parsed.GetValue(s_notIssued)), stop)

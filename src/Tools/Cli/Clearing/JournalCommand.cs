@@ -47,7 +47,7 @@ internal static class JournalCommand
     {
         string? file = parsed.GetValue(s_out);
         string form = s_sheet.QueryOf(parsed, file);
-        using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+        using ControlClient control = parsed.OpenControl(s_data);
         JournalAnswer sums = await control.JournalAsync(parsed.GetValue(s_month), stop);
         if (parsed.GetValue(s_close))
         {

@@ -31,8 +31,7 @@ internal static class MoneyCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             MoneyOverviewAnswer money = await control.MoneyAsync(stop);
             CompanyNode node = await CompanyNode.ReadAsync(control, stop);
             Screen.Write(

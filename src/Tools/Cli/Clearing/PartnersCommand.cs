@@ -49,7 +49,7 @@ internal static class PartnersCommand
             throw new UserException(ExitCodes.Usage, "use either --confirm or --dismiss");
         }
 
-        using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+        using ControlClient control = parsed.OpenControl(s_data);
         CompanyDetailsClient client = new(control);
         CompanyDetailsAnswer all = await client.ReadAsync(stop);
         if ((confirmed ?? dismissed) is { } id)

@@ -165,7 +165,7 @@ internal static class StatementCommand
             throw Usage("no period was given; give its number, or a date range with --from");
         }
 
-        using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+        using ControlClient control = parsed.OpenControl(s_data);
         await (period == 0 ? OutsideNote.WarnAsync(control, stop) : Task.CompletedTask);
         NetworkAnswer network = await control.NetworkAsync(stop);
         SortedDictionary<string, string> names = network.Names;

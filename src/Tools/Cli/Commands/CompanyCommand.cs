@@ -92,8 +92,7 @@ internal static class CompanyCommand
             string named = parsed.GetRequiredValue(file);
             T body = Content.Read(named, content => Content.Read(content, named, codec));
             Content.RequireKnownNames(body, named);
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             return Content.Report(await control.SubmitAsync(body, stop), Published.Describe(body));
         });
         return command;
@@ -117,8 +116,7 @@ internal static class CompanyCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             EnrollDeviceRequest device = new(
                 parsed.GetRequiredValue(kind), parsed.GetRequiredValue(id),
                 parsed.GetValue(sameDriver));

@@ -73,8 +73,10 @@ internal static class DeviceCommand
     public static Command Create() => new("device", "Enroll and revoke cars and charging stations.")
     {
         Enrol(),
-        Revoke(),
-        Erase(),
+        Change("revoke", RevokeHelp, "Revoked",
+            (control, kind, id, stop) => control.RevokeAsync(kind, id, stop)),
+        Change("erase", EraseHelp, "Erased",
+            (control, kind, id, stop) => control.EraseAsync(kind, id, stop)),
         List(),
         Authority(),
         ResetKeys(),
@@ -120,8 +122,7 @@ internal static class DeviceCommand
         command.SetAction(async (parsed, stop) =>
         {
             (string kind, string id) = Device(parsed.GetRequiredValue(device));
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             EnrollDeviceRequest request = new(kind, id, parsed.GetValue(sameDriver));
             EnrolAnswer answer = parsed.GetValue(token)
                 ? await control.TokenAsync(request, stop)
@@ -132,33 +133,19 @@ internal static class DeviceCommand
         return command;
     }
 
-    private static Command Revoke()
+    /// <summary>Builds a command that changes one device and confirms it.</summary>
+    private static Command Change(
+        string name, string help, string done,
+        Func<ControlClient, string, string, CancellationToken, Task> change)
     {
         (Option<DirectoryInfo> data, Argument<string> device) = Common();
-        Command command = new("revoke", RevokeHelp) { data, device };
+        Command command = new(name, help) { data, device };
         command.SetAction(async (parsed, stop) =>
         {
             (string kind, string id) = Device(parsed.GetRequiredValue(device));
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            await control.RevokeAsync(kind, id, stop);
-            Console.WriteLine($"Revoked {kind}/{id}.");
-            return ExitCodes.Passed;
-        });
-        return command;
-    }
-
-    private static Command Erase()
-    {
-        (Option<DirectoryInfo> data, Argument<string> device) = Common();
-        Command command = new("erase", EraseHelp) { data, device };
-        command.SetAction(async (parsed, stop) =>
-        {
-            (string kind, string id) = Device(parsed.GetRequiredValue(device));
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            await control.EraseAsync(kind, id, stop);
-            Console.WriteLine($"Erased {kind}/{id}.");
+            using ControlClient control = parsed.OpenControl(data);
+            await change(control, kind, id, stop);
+            Console.WriteLine($"{done} {kind}/{id}.");
             return ExitCodes.Passed;
         });
         return command;
@@ -170,8 +157,7 @@ internal static class DeviceCommand
         Command command = new("list", ListHelp) { data };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             Table table = new Table().AddColumns("device", "credential", "expires")
                 .Border(TableBorder.None);
             foreach (DeviceAnswer each in await control.DevicesAsync(stop))
@@ -193,8 +179,7 @@ internal static class DeviceCommand
         Command command = new("authority", AuthorityHelp) { data };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             Console.WriteLine(await control.AuthorityAsync(stop));
             return ExitCodes.Passed;
         });

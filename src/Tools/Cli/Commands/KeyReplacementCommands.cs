@@ -93,8 +93,7 @@ internal static class KeyReplacementCommands
         {
             MemberChange.ReplaceKeys request =
                 Verify(parsed.GetRequiredValue(line), parsed.GetValue(identity));
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             Console.WriteLine(
                 $"New identity key of {request.Company}: {request.Keys.Member.IdentityKey}");
             SubmitAnswer answer = await control.SubmitAsync(new ProposeMember(request), stop);

@@ -33,7 +33,7 @@ internal static class KeysCommand
         Command command = new(name, KeysHelp.Rotate($"{group} {name}")) { data, key };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control = Open(parsed.GetRequiredValue(data));
+            using ControlClient control = parsed.OpenControl(data);
             KeyKind kind = parsed.GetRequiredValue(key);
 
             // Read first, because the node restarts its services when the key takes effect.
@@ -80,7 +80,7 @@ internal static class KeysCommand
         Command command = new("cancel", KeysHelp.Cancel) { data };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control = Open(parsed.GetRequiredValue(data));
+            using ControlClient control = parsed.OpenControl(data);
             NetworkAnswer network = await control.NetworkAsync(stop);
             ProposalAnswer[] waiting = [.. network.Proposals.Where(
                 each => each.NotBefore is not null && each.KeysOf == network.Self)];
@@ -131,7 +131,7 @@ internal static class KeysCommand
         DirectoryInfo data, FileInfo output, FileInfo? currentFile, CancellationToken stop)
     {
         CheckRecoveryKeyPath(data, output);
-        using ControlClient control = Open(data);
+        using ControlClient control = ControlClient.Open(data.FullName);
         Rules rules = (await control.RulesAsync(stop)).Rules;
         StatusAnswer status = await control.StatusAsync(stop);
         CompanyId company = CompanyId.Parse(status.Company);
@@ -188,6 +188,4 @@ internal static class KeysCommand
     private static void PrintDelay(string kind, Rules rules) => Console.WriteLine(
         $"The new {kind} key is announced to all members and takes effect in "
         + $"{Typed.Duration(rules.KeyDelayTimeMs)}.");
-
-    private static ControlClient Open(DirectoryInfo data) => ControlClient.Open(data.FullName);
 }

@@ -58,8 +58,7 @@ internal static class MeterCommand
         Command command = new("show", ShowHelp) { session, data, json };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             string id = await CdrOfAsync(control, parsed.GetRequiredValue(session), stop);
             SignedValuesAnswer found = await control.SignedValuesAsync(id, stop);
             Console.WriteLine(parsed.GetValue(json)
@@ -104,8 +103,7 @@ internal static class MeterCommand
         Command command = new("export", ExportHelp) { session, data };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             string id = await CdrOfAsync(control, parsed.GetRequiredValue(session), stop);
             Console.Write(await control.ExportSignedValuesAsync(id, stop));
             return ExitCodes.Passed;

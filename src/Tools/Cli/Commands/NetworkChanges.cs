@@ -67,7 +67,7 @@ internal static class NetworkChanges
         Command command = new("invite", NetworkHelp.Invite) { data };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control = Open(parsed.GetRequiredValue(data));
+            using ControlClient control = parsed.OpenControl(data);
             string line = await control.InvitationAsync(stop);
             Console.WriteLine(line);
             if (JoinInvitation.TryParse(line, out JoinInvitation? invitation, out _)
@@ -97,7 +97,7 @@ internal static class NetworkChanges
         Command command = new("join", NetworkHelp.Join) { data, invitation, breaks };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control = Open(parsed.GetRequiredValue(data));
+            using ControlClient control = parsed.OpenControl(data);
             JsonObject request = new() { ["invitation"] = parsed.GetRequiredValue(invitation) };
             if (parsed.GetValue(breaks) is [_, ..] accepted)
             {
@@ -120,7 +120,7 @@ internal static class NetworkChanges
         Command command = new("proposals", NetworkHelp.Proposals) { data };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control = Open(parsed.GetRequiredValue(data));
+            using ControlClient control = parsed.OpenControl(data);
             NetworkAnswer network = await control.NetworkAsync(stop);
             foreach (ProposalAnswer each in network.Proposals)
             {
@@ -227,7 +227,7 @@ internal static class NetworkChanges
         Command command = new("abandon", NetworkHelp.Abandon) { data };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control = Open(parsed.GetRequiredValue(data));
+            using ControlClient control = parsed.OpenControl(data);
             await control.OrderAsync("abandon", [], stop);
             Console.WriteLine("Abandoned the attempt to create a network.");
             return ExitCodes.Passed;
@@ -242,12 +242,10 @@ internal static class NetworkChanges
         DefaultValueFactory = _ => "no reason given",
     };
 
-    private static ControlClient Open(DirectoryInfo data) => ControlClient.Open(data.FullName);
-
     private static async Task<int> SubmitAsync(
         DirectoryInfo data, string verb, JsonObject order, CancellationToken stop)
     {
-        using ControlClient control = Open(data);
+        using ControlClient control = ControlClient.Open(data.FullName);
         SubmitAnswer answer = await control.ChangeAsync(verb, order, stop);
         Console.WriteLine($"{verb}: {answer.Message()}");
         if (answer.Outcome != "Applied")

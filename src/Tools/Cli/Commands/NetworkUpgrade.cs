@@ -53,8 +53,7 @@ internal static class NetworkUpgrade
         Command command = new("upgrade", Description) { data, dryRun, force, json };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             int ended = await RunAsync(
                 control, parsed.GetValue(dryRun), parsed.GetValue(force), stop);
             if (parsed.GetValue(json) is { } file)

@@ -53,8 +53,7 @@ internal static class TripCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             TripId id = parsed.GetRequiredValue(trip);
             TimelineAnswer answer = await control.TimelineAsync(id, stop);
             Language spoken = parsed.GetRequiredValue(language);

@@ -33,8 +33,7 @@ internal static class CheckConnection
         Command command = new("check", Help) { name, data, days, json };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             if (!parsed.GetValue(json))
             {
                 Console.WriteLine("Checking the backend. A large one can take some minutes.");

@@ -213,8 +213,7 @@ internal static class ConnectionCommands
         Command command = new("listen", ListenHelp) { data, address, url };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             OcpiAnswer before = await control.OcpiAsync(stop);
             string? publicUrl = parsed.GetValue(url) is "none" ? "" : parsed.GetValue(url);
             OcpiAnswer after =

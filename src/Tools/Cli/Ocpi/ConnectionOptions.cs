@@ -74,8 +74,7 @@ internal sealed class ConnectionOptions
     {
         _command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(_data).FullName);
+            using ControlClient control = parsed.OpenControl(_data);
             await action(parsed, control, parsed.GetRequiredValue(_name), stop);
             return ExitCodes.Passed;
         });

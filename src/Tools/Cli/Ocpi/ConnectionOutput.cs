@@ -41,8 +41,7 @@ internal static class ConnectionOutput
         Command command = new("list", ListHelp) { data, json };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             OcpiAnswer all = await control.OcpiAsync(stop);
             if (parsed.GetValue(json))
             {

@@ -35,8 +35,7 @@ internal static class PartnerTaxCommand
         Command command = new("tax", Help) { name, party, treatment, month, data };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             string id = parsed.GetRequiredValue(party);
             string chosen = parsed.GetRequiredValue(treatment);
             await control.SetOutsideAsync(

@@ -44,8 +44,7 @@ internal static class ProblemCommands
         Command command = new("problems", ProblemsHelp) { data, connection, kind, all, json };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             List<OcpiProblemAnswer> problems = [];
             while (await control.OcpiProblemsAsync(
                 parsed.GetValue(connection), parsed.GetValue(kind),
@@ -81,8 +80,7 @@ internal static class ProblemCommands
         Command command = new("resolve", ResolveHelp) { action, numbers, data };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             foreach (long number in parsed.GetRequiredValue(numbers))
             {
                 OcpiProblemAnswer problem = await control.ResolveOcpiProblemAsync(

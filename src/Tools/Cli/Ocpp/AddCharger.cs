@@ -102,8 +102,7 @@ internal static class AddCharger
             // Report usage errors even when the node is not running.
             GatewayFile.DeviceIdOf(request.Charger);
             EvseMapping.Parse(request.Evses);
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             ChargerAccessAnswer access = await control.AddChargerAsync(request, stop);
             Console.WriteLine($"Address   {access.Address}");
             Console.WriteLine($"Name      {access.Name}");

@@ -16,20 +16,11 @@ internal static class RemoveCharger
         Example: tomada ocpp remove --data aratu ALP-0012
         """;
 
-    public static Command Create()
+    public static Command Create() => ChargerCommand.Create("remove", Help, [], async call =>
     {
-        Option<DirectoryInfo> data = Options.Data();
-        Argument<string> charger = OcppCommand.ChargerArgument();
-        Command command = new("remove", Help) { data, charger };
-        command.SetAction(async (parsed, stop) =>
-        {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            string removed =
-                (await control.RemoveChargerAsync(parsed.GetRequiredValue(charger), stop)).Charger;
-            Console.WriteLine($"Removed {removed}. It can no longer connect.");
-            return ExitCodes.Passed;
-        });
-        return command;
-    }
+        using ControlClient control = ControlClient.Open(call.DataDirectory);
+        string removed = (await control.RemoveChargerAsync(call.Charger, call.Stop)).Charger;
+        Console.WriteLine($"Removed {removed}. It can no longer connect.");
+        return ExitCodes.Passed;
+    });
 }

@@ -47,8 +47,7 @@ internal static class SendToChargers
                 parsed.GetRequiredValue(action),
                 Parse(json == "-" ? await Console.In.ReadToEndAsync(stop) : json),
                 parsed.GetValue(stations), parsed.GetValue(location), parsed.GetValue(all));
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             ChargerResponseAnswer[] answers = await control.SendToChargersAsync(request, stop);
             foreach (ChargerResponseAnswer each in answers)
             {

@@ -20,17 +20,8 @@ internal static class TraceCharger
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
-    public static Command Create()
-    {
-        Option<DirectoryInfo> data = Options.Data();
-        Argument<string> charger = OcppCommand.ChargerArgument();
-        Command command = new("trace", Help) { data, charger };
-        command.SetAction((parsed, stop) => RunAsync(
-            GatewayFile.FolderOf(
-                parsed.GetRequiredValue(data).FullName, parsed.GetRequiredValue(charger)),
-            stop));
-        return command;
-    }
+    public static Command Create() => ChargerCommand.Create("trace", Help, [], call =>
+        RunAsync(GatewayFile.FolderOf(call.DataDirectory, call.Charger), call.Stop));
 
     private static async Task<int> RunAsync(string folder, CancellationToken stop)
     {

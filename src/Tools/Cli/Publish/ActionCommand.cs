@@ -60,8 +60,7 @@ internal sealed class ActionCommand<T>(string name, string help, Codec<T> codec)
         {
             string? word = parsed.GetValue(first);
             T? file = word is not null && IsFile(word, parsed) ? ReadFile(word) : null;
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             CompanyNode node = await CompanyNode.ReadAsync(control, stop);
             if (file is not null && Subject.Matches(word!))
             {

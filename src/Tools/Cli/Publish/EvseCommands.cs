@@ -117,8 +117,7 @@ internal static class EvseCommands
         };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             string name = parsed.GetRequiredValue(evse);
             return Content.Report(
                 await control.FreeAsync(name, stop),

@@ -38,8 +38,7 @@ internal static class PublishedCommands
         };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             Published all = new(await control.PublishedAsync(stop));
             Screen.Write(ListOf(all));
             return ExitCodes.Passed;
@@ -65,8 +64,7 @@ internal static class PublishedCommands
         };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             Published all = new(await control.PublishedAsync(stop));
             Body found = all.Find(parsed.GetRequiredValue(kind), parsed.GetRequiredValue(id));
             JsonNode json = JsonNode.Parse(Encoding.UTF8.GetString(Body.Codec.EncodeJson(found)))!;
@@ -95,8 +93,7 @@ internal static class PublishedCommands
         };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             Published all = new(await control.PublishedAsync(stop));
             foreach (Body each in all.Withdrawals(
                 all.Find(parsed.GetRequiredValue(kind), parsed.GetRequiredValue(id))))

@@ -51,7 +51,7 @@ internal static class DriverBillsCommand
     {
         string file = parsed.GetValue(s_out) ?? "-";
         string form = s_sheet.QueryOf(parsed, file);
-        using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+        using ControlClient control = parsed.OpenControl(s_data);
         DriverBillsAnswer bills = await control.DriverBillsAsync(parsed.GetValue(s_month), stop);
         bool isRestored = parsed.GetValue(s_restored);
         if (parsed.GetValue(s_close))

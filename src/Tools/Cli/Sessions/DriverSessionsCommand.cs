@@ -66,7 +66,7 @@ internal static class DriverSessionsCommand
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
-        using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+        using ControlClient control = parsed.OpenControl(s_data);
         (bool isCsv, bool isJson) = (parsed.GetValue(s_csv), parsed.GetValue(s_json));
         SortedDictionary<Currency, long> sums = [];
         long count = 0;

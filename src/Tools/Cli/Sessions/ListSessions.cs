@@ -97,7 +97,7 @@ internal static class ListSessions
         int limit = parsed.GetValue(s_limit) is > 0 and var given ? given
             : isJson || csv is not null ? int.MaxValue
             : TableRows;
-        using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+        using ControlClient control = parsed.OpenControl(s_data);
         CpoSessionPageAnswer found =
             await ReadAsync(control, FilterOf(parsed, !isJson && csv is null), limit, stop);
         if (csv is not (null or "-"))

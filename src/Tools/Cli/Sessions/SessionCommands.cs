@@ -274,8 +274,7 @@ internal static class SessionCommands
         {
             string? id = parsed.GetValue(session);
             CauseDecision? many = ReadCause(name, id, parsed);
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+            using ControlClient control = parsed.OpenControl(s_data);
             if (many is not null)
             {
                 return await many.RunAsync(control, Console.Out, stop);

@@ -56,7 +56,7 @@ internal static class SessionRequestCommands
         Command command = new("requests", ListHelp) { s_data, s_json };
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control = Open(parsed);
+            using ControlClient control = parsed.OpenControl(s_data);
             SessionRequestListAnswer list = await control.SessionRequestsAsync(stop);
             SessionRequestAnswer[] all = [.. list.Items, .. list.Unreported ?? []];
             Console.Write(parsed.GetValue(s_json)
@@ -74,14 +74,11 @@ internal static class SessionRequestCommands
     public static Command Reject() =>
         Decide(new("reject", RejectHelp) { s_id, s_data, s_reason, s_json }, "Rejected");
 
-    private static ControlClient Open(ParseResult parsed) =>
-        ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
-
     private static Command Decide(Command command, string done)
     {
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control = Open(parsed);
+            using ControlClient control = parsed.OpenControl(s_data);
             string id = parsed.GetRequiredValue(s_id);
             if (id.Length == 0 || !id.All(char.IsAsciiHexDigit))
             {

@@ -42,8 +42,7 @@ internal static class StaffOptions
         command.Options.Insert(0, data);
         command.SetAction(async (parsed, stop) =>
         {
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
+            using ControlClient control = parsed.OpenControl(data);
             await run(new StaffClient(control), parsed, stop);
             return ExitCodes.Passed;
         });

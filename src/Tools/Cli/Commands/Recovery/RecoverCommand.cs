@@ -120,7 +120,7 @@ internal sealed class RecoverCommand : Command
                 "--accept-break starts no recovery. Remove --without, --accept-loss and --mirror.");
         }
 
-        using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(_data).FullName);
+        using ControlClient control = parsed.OpenControl(_data);
         RecoveryClient node = new(control);
         if (accepted is { } block)
         {
