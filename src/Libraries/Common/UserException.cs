@@ -8,6 +8,8 @@ public sealed class UserException(int exitCode, string message) : Exception(mess
 {
     public int ExitCode => exitCode;
 
+    public static UserException Usage(string message) => new(ExitCodes.Usage, message);
+
     public static UserException Configuration(string message) =>
         new(ExitCodes.Configuration, message);
 

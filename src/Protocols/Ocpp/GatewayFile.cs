@@ -102,8 +102,7 @@ public static class GatewayFile
         name = name.Length > IdRules.NameMax ? name[^IdRules.NameMax..].Trim('-') : name;
         return charger.Length <= ChargerConfig.IdMax && IdRules.IsName(name)
             ? name
-            : throw new UserException(
-                ExitCodes.Usage,
+            : throw UserException.Usage(
                 $"'{charger}' is not a valid name for a charging station. Use 1 to "
                 + $"{ChargerConfig.IdMax} characters, including a letter or a digit.");
     }

@@ -21,8 +21,7 @@ public static class OsmImport
     {
         if (tiles is { Exists: false })
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"--heights: {tiles} is not a directory. Pass a directory of SRTM .hgt files.");
         }
 

@@ -69,8 +69,8 @@ public static class StatementWriter
     {
         if (options is { Format: StatementFormat.Parquet, Report: not StatementReport.Lines })
         {
-            throw new UserException(
-                ExitCodes.Usage, "a Parquet statement has only the lines; use csv, json or xlsx");
+            throw UserException.Usage(
+                "a Parquet statement has only the lines; use csv, json or xlsx");
         }
 
         if (options.Report != StatementReport.Advice || statement.HasAdvice)
@@ -88,8 +88,7 @@ public static class StatementWriter
             ? UserException.Failed(
                 $"period {statement.Period.Number} has no remittance advice yet, because it is not "
                 + "closed; export the advice after the period closes")
-            : new UserException(
-                ExitCodes.Usage,
+            : UserException.Usage(
                 "a remittance advice covers one whole period; give its number and no date range");
     }
 }

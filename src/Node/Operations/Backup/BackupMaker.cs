@@ -163,8 +163,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
             if (each is not null && relative.Split(Path.DirectorySeparatorChar)[0] != ".."
                 && !Path.IsPathRooted(relative))
             {
-                throw new UserException(
-                    ExitCodes.Usage,
+                throw UserException.Usage(
                     $"{each} is in the data directory, so the backup would contain itself. "
                     + "Choose a folder outside it.");
             }

@@ -45,8 +45,7 @@ internal sealed class ChargerAdmission(
         ChargerConfig? known = GatewayFile.Find(config, id);
         if (request.KeepPassword && known is null)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"Cannot keep the password of '{id}'. Use --keep-password only for a charging "
                 + "station that was added before.");
         }
@@ -55,8 +54,7 @@ internal sealed class ChargerAdmission(
         PutEvse[] published = [.. evses.Select(each => RequirePublished(ledger, each.Id))];
         if (request.GridPhase > 0 && !LocationPower.IsSinglePhase(published))
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"Cannot set the phase of '{id}', because not all its connectors are AC_1_PHASE. "
                 + "Omit --phase.");
         }
@@ -280,38 +278,34 @@ internal sealed class ChargerAdmission(
         ];
         if (choices.Count(isChosen => isChosen) > 1)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 "Use only one of --password-file, --new-password, --keep-password and "
                 + "--no-password.");
         }
 
         if (request.Password is { Length: 0 or > ManagementLimits.PasswordLengthMax } password)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"The password has {password.Length} characters. Use 1 to "
                 + $"{ManagementLimits.PasswordLengthMax}.");
         }
 
         if (request.MeterKwh && request.NoMeterKwh)
         {
-            throw new UserException(
-                ExitCodes.Usage, "Use either --meter-kwh or --no-meter-kwh, not both.");
+            throw UserException.Usage(
+                "Use either --meter-kwh or --no-meter-kwh, not both.");
         }
 
         if (request.CardReader?.Length > DeviceLimits.TextMax
             || CardReaders.Parse(request.CardReader) is null)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"The card reader '{request.CardReader}' is invalid. Use {CardReaders.Allowed}.");
         }
 
         if (request.GridPhase is { } phase and not 0 && !PhaseLoad.IsGridPhase(phase))
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"The phase {phase} is invalid. Use {PhaseLoad.GridPhasesAllowed}, or 0 if it is "
                 + "unknown.");
         }

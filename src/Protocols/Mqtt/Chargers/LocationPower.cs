@@ -126,24 +126,21 @@ public static class LocationPower
     {
         if (request.LimitW is < 0 or > ManagementLimits.PowerLimitMaxW)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"The limit of {request.LimitW} W is invalid. Use 0 to "
                 + $"{ManagementLimits.PowerLimitMaxW} W.");
         }
 
         if (request.VoltageV is < ManagementLimits.VoltageMinV or > ManagementLimits.VoltageMaxV)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"The voltage of {request.VoltageV} V is invalid. Use the voltage from phase to "
                 + $"neutral, {ManagementLimits.VoltageMinV} to {ManagementLimits.VoltageMaxV} V.");
         }
 
         if (request.PhaseA is < 0 or > ManagementLimits.PhaseLimitMaxA)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"The limit of {request.PhaseA} A is invalid. Use 0 to "
                 + $"{ManagementLimits.PhaseLimitMaxA} A.");
         }
@@ -157,8 +154,7 @@ public static class LocationPower
         }
         catch (FormatException)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"'{location}' is not a location ID. Write COMPANY/LOCATION, like br-aaa/site.");
         }
     }

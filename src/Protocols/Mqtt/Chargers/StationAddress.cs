@@ -45,8 +45,7 @@ internal sealed record StationAddress(NodeConfig Node, IPEndPoint? Embedded)
     {
         if (IsOnlyPublic)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"'{id}' needs a password, because anyone can reach {Node.Page}. Omit "
                 + "--no-password, or set ocpp.listen to an address on a private network.");
         }

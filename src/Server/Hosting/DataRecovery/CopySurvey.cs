@@ -64,8 +64,7 @@ internal sealed class CopySurvey(
         string[] files = [.. request.Backups.SelectMany(ListBackups).Distinct()];
         if (files.Length > BackupLimits.KeepMax)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"--backup names {files.Length} files; the limit is {BackupLimits.KeepMax}.");
         }
 

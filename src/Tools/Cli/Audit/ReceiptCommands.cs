@@ -109,8 +109,7 @@ internal static class ReceiptCommands
 
         FileInfo beside = new(Path.Combine(
             receipt.DirectoryName ?? ".", MirrorFolder.PolicyName));
-        FileInfo given = policy ?? (beside.Exists ? beside : throw new UserException(
-            ExitCodes.Usage,
+        FileInfo given = policy ?? (beside.Exists ? beside : throw UserException.Usage(
             $"No policy was found for {receipt}. Pass --policy or --mirror, or put a file named "
                 + "'policy' next to the receipt."));
         return AuditOptions.ReadPolicy(given);

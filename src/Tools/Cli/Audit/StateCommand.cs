@@ -69,19 +69,18 @@ internal static class StateCommand
 
         if (table is null || key is null)
         {
-            throw new UserException(ExitCodes.Usage, "Pass both --table and --key, or neither.");
+            throw UserException.Usage("Pass both --table and --key, or neither.");
         }
 
         Table[] all = [.. Tables.All.Where(each => each.IsProven)];
         Table rows = all.FirstOrDefault(each => each.Name == table)
-            ?? throw new UserException(
-                ExitCodes.Usage,
+            ?? throw UserException.Usage(
                 $"Unknown table '{table}'. Set --table to one of: "
                     + $"{string.Join(", ", all.Select(each => each.Name))}.");
         return rows.TryPathOf(key, out Digest path)
             ? (rows, path)
-            : throw new UserException(
-                ExitCodes.Usage, $"Invalid key '{key}'. Set --key to {rows.KeyAllowed}.");
+            : throw UserException.Usage(
+                $"Invalid key '{key}'. Set --key to {rows.KeyAllowed}.");
     }
 
     private static string Sentence(ProvenAnswer proven, Table? rows, Digest? path)

@@ -64,7 +64,7 @@ internal static class StoryCommands
             }
             catch (FormatException wrong)
             {
-                throw new UserException(ExitCodes.Usage, wrong.Message);
+                throw UserException.Usage(wrong.Message);
             }
             catch (MirrorException unreadable)
             {

@@ -101,8 +101,8 @@ internal static class BackupCommand
     {
         if (isUnencrypted && named is not null)
         {
-            throw new UserException(
-                ExitCodes.Usage, "Use either --unencrypted or --passphrase-file, but not both.");
+            throw UserException.Usage(
+                "Use either --unencrypted or --passphrase-file, but not both.");
         }
 
         if (isUnencrypted || named is not null)
@@ -153,8 +153,7 @@ internal static class BackupCommand
         bool isPiped = output.ToString() == "-";
         if (maker.Keep < 1 || maker.Keep > (isPiped ? 1 : BackupLimits.KeepMax))
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"--keep {maker.Keep} is not allowed. Use 1 to {BackupLimits.KeepMax}, and name a "
                 + "file with --out.");
         }
@@ -181,8 +180,7 @@ internal static class BackupCommand
     {
         if (!Console.IsOutputRedirected)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 "--out - would write the backup to the terminal. Pipe it into another program.");
         }
 

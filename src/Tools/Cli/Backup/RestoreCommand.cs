@@ -77,7 +77,7 @@ internal static class RestoreCommand
     {
         DirectoryInfo directory = request.Data ?? (request.Rehearse
             ? new(Path.Combine(Path.GetTempPath(), $"tomada-rehearsal-{Guid.NewGuid():N}"))
-            : throw new UserException(ExitCodes.Usage, "Option '--data' is required."));
+            : throw UserException.Usage("Option '--data' is required."));
         using Restoration restoration = Restoration.Stage(
             request.File.ToString(), BackupConsole.ReadPassphrase(request.Passphrase),
             directory.FullName, request.Replace, progress);

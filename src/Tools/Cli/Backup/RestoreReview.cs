@@ -78,8 +78,7 @@ internal static class RestoreReview
             if (request is
                 { Devices: [], Stations: false, Cars: false, Cards: false, Compared: false })
             {
-                throw new UserException(
-                    ExitCodes.Usage,
+                throw UserException.Usage(
                     "Name devices, or give --stations, --cars, --cards, --all or --compared.");
             }
 

@@ -116,8 +116,7 @@ internal static class CardCommand
         CardSelector selector = new(command);
         command.SetAction(async (parsed, stop) =>
         {
-            CardsRequest selection = selector.Read(parsed) ?? throw new UserException(
-                ExitCodes.Usage,
+            CardsRequest selection = selector.Read(parsed) ?? throw UserException.Usage(
                 "No card is selected. Give its ID, --number, --label or --driver.");
             using ControlClient control = parsed.OpenControl(data);
             long[] numbers = (await send(control)(selection, stop)).Numbers;

@@ -41,8 +41,8 @@ internal sealed class CardSelector
         {
             0 => null,
             1 => cards,
-            _ => throw new UserException(
-                ExitCodes.Usage, "Give only one of a card's ID, --number, --label and --driver."),
+            _ => throw UserException.Usage(
+                "Give only one of a card's ID, --number, --label and --driver."),
         };
     }
 }

@@ -47,8 +47,8 @@ internal static class CardSharing
             bool[] choices = [named.Length > 0, parsed.GetValue(all), parsed.GetValue(none)];
             if (choices.Count(isChosen => isChosen) != 1)
             {
-                throw new UserException(
-                    ExitCodes.Usage, "Give exactly one of the members' IDs, --all and --none.");
+                throw UserException.Usage(
+                    "Give exactly one of the members' IDs, --all and --none.");
             }
 
             using ControlClient control = parsed.OpenControl(data);

@@ -91,13 +91,13 @@ internal static class InvoicesCommand
         string? language = parsed.GetValue(s_language);
         if (buyer is not null && !issues)
         {
-            throw new UserException(ExitCodes.Usage, "--buyer needs --issue; add it");
+            throw UserException.Usage("--buyer needs --issue; add it");
         }
 
         string? replaced = parsed.GetValue(s_replace);
         if (replaced is not null && issues)
         {
-            throw new UserException(ExitCodes.Usage, "use either --issue or --replace");
+            throw UserException.Usage("use either --issue or --replace");
         }
 
         using ControlClient control = parsed.OpenControl(s_data);

@@ -46,7 +46,7 @@ internal static class PartnersCommand
         string? dismissed = parsed.GetValue(s_dismiss);
         if (confirmed is not null && dismissed is not null)
         {
-            throw new UserException(ExitCodes.Usage, "use either --confirm or --dismiss");
+            throw UserException.Usage("use either --confirm or --dismiss");
         }
 
         using ControlClient control = parsed.OpenControl(s_data);

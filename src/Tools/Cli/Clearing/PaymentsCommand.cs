@@ -99,14 +99,13 @@ internal static class PaymentsCommand
         FileInfo[] notifications = parsed.GetValue(s_camt) ?? [];
         if (parsed.GetValue(s_pain) is not null && notifications.Length > 0)
         {
-            throw new UserException(
-                ExitCodes.Usage, "--pain001 and --camt054 cannot be combined; run one at a time");
+            throw UserException.Usage(
+                "--pain001 and --camt054 cannot be combined; run one at a time");
         }
 
         if (parsed.GetValue(s_period) is not null && notifications.Length > 0)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 "--camt054 covers all periods; omit the period number");
         }
 

@@ -98,7 +98,7 @@ internal static class ReconcileCommand
         }
         catch (FormatException wrong)
         {
-            throw new UserException(ExitCodes.Usage, $"{file}: {wrong.Message}");
+            throw UserException.Usage($"{file}: {wrong.Message}");
         }
         catch (Exception failure) when (Files.IsFailure(failure))
         {

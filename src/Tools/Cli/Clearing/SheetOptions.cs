@@ -45,8 +45,8 @@ internal sealed class SheetOptions
             : file?.EndsWith(".xlsx", StringComparison.OrdinalIgnoreCase) == true;
         if (isBook && file == "-")
         {
-            throw new UserException(
-                ExitCodes.Usage, "xlsx is a binary format; name a file with --out");
+            throw UserException.Usage(
+                "xlsx is a binary format; name a file with --out");
         }
 
         return (isBook ? "&format=xlsx" : "")

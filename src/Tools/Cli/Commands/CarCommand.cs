@@ -91,6 +91,6 @@ internal static class CarCommand
         {
             (not null, null) => Texts.Read(config.FullName, CarConfig.Codec),
             (null, not null) => await DemoDevices.EnrollCarAsync(data.FullName, stop),
-            _ => throw new UserException(ExitCodes.Usage, "Give either --config or --data."),
+            _ => throw UserException.Usage("Give either --config or --data."),
         };
 }

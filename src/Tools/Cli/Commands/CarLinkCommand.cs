@@ -52,7 +52,7 @@ internal static class CarLinkCommand
             (string? known, string? added) = (parsed.GetValue(car), parsed.GetValue(name));
             if ((known is null) == (added is null))
             {
-                throw new UserException(ExitCodes.Usage, "Give either car/ID or --new NAME.");
+                throw UserException.Usage("Give either car/ID or --new NAME.");
             }
 
             (Uri link, string id) = await DriverLink.CreateAsync(

@@ -49,8 +49,7 @@ internal static class CarsCommand
             {
                 if (parsed.GetValue(file) is not null)
                 {
-                    throw new UserException(
-                        ExitCodes.Usage,
+                    throw UserException.Usage(
                         "--out needs a car, as in 'tomada cars byd-dolphin --out car.json'.");
                 }
 

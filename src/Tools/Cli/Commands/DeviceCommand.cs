@@ -199,8 +199,8 @@ internal static class DeviceCommand
         return parts.Length == 2 && DeviceAddress.TryParseKind(parts[0], out _)
             && IdRules.IsName(parts[1])
             ? (parts[0], parts[1])
-            : throw new UserException(
-                ExitCodes.Usage, $"'{given}' is not a device. Use car/ID or station/ID, where ID "
+            : throw UserException.Usage(
+                $"'{given}' is not a device. Use car/ID or station/ID, where ID "
                     + $"has {IdRules.NameAllowed}.");
     }
 }

@@ -41,8 +41,7 @@ internal sealed class HelpCommand : Command
         {
             command = command.Subcommands
                 .FirstOrDefault(each => each.Name == word || each.Aliases.Contains(word))
-                ?? throw new UserException(
-                    ExitCodes.Usage,
+                ?? throw UserException.Usage(
                     $"'{HelpText.PathOf(command)}' has no command '{word}'."
                     + $"{Suggestion.For(command, word)} {HelpText.Pointer(command)}");
             if (command is LabCommand lab)

@@ -280,13 +280,13 @@ internal static class InitCommand
             + "--network instead, start the node, and use 'tomada network join'");
 
     private static string NameOfNetwork(string? named, JoinInvitation? invitation, string? code) =>
-        invitation is null ? named ?? throw new UserException(
-            ExitCodes.Usage, "Give --network to create a network, or --join to join one.")
-        : code is null ? throw new UserException(
-            ExitCodes.Usage, "--join needs --code. Ask the member that invited you for it.")
+        invitation is null ? named ?? throw UserException.Usage(
+            "Give --network to create a network, or --join to join one.")
+        : code is null ? throw UserException.Usage(
+            "--join needs --code. Ask the member that invited you for it.")
         : (named ?? invitation.Name) == invitation.Name ? invitation.Name
-        : throw new UserException(
-            ExitCodes.Usage, $"The invitation is for '{invitation.Name}', so omit --network.");
+        : throw UserException.Usage(
+            $"The invitation is for '{invitation.Name}', so omit --network.");
 
     private static void Join(string directory, NodeConfig config, JoinInvitation invitation)
     {
@@ -368,8 +368,8 @@ internal static class InitCommand
         PageOrigin? url = parsed.GetValue(s_publicUrl);
         if (host is not null && url is not null)
         {
-            throw new UserException(
-                ExitCodes.Usage, "Give --public-url if you have a reverse proxy, or else --host.");
+            throw UserException.Usage(
+                "Give --public-url if you have a reverse proxy, or else --host.");
         }
 
         IPEndPoint http = url is null ? host?.Http ?? free.Http : PageAddress.BehindProxy;
@@ -425,7 +425,7 @@ internal static class InitCommand
     {
         if (!NodeConfig.TryParse(NodeConfig.Codec.EncodeJson(config), out _, out string? why))
         {
-            throw new UserException(ExitCodes.Usage, why);
+            throw UserException.Usage(why);
         }
     }
 

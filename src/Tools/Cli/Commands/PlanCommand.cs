@@ -136,6 +136,6 @@ internal static class PlanCommand
                 WindowsFrom = default,
                 Departure = request.Departure ?? query.Departure,
             }
-            : throw new UserException(ExitCodes.Usage, why);
+            : throw UserException.Usage(why);
     }
 }

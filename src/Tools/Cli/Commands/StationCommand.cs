@@ -88,7 +88,7 @@ internal static class StationCommand
             (not null, 0, null) => Texts.Read(config.FullName, FleetConfig.Codec),
             (null, > 0, not null) =>
                 await DemoDevices.PublishStationsAsync(data.FullName, demo, stop),
-            _ => throw new UserException(
-                ExitCodes.Usage, "Give either --config, or --demo and --data."),
+            _ => throw UserException.Usage(
+                "Give either --config, or --demo and --data."),
         };
 }

@@ -45,8 +45,7 @@ internal static class StationKeys
             }
 
             Console.WriteLine(KeyOf(fleet.Stations.FirstOrDefault(each => each.Id == named)
-                ?? throw new UserException(
-                    ExitCodes.Usage,
+                ?? throw UserException.Usage(
                     $"There is no station '{named}' in {file}. Use one of: "
                     + string.Join(", ", fleet.Stations.Select(each => each.Id)))));
             return ExitCodes.Passed;

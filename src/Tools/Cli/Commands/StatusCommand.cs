@@ -36,8 +36,7 @@ internal static class StatusCommand
             IsData(folder) ? [folder] : [.. Directory.EnumerateDirectories(folder).Where(IsData)];
         string names =
             string.Join(", ", found.Select(Path.GetFileName).Order(StringComparer.Ordinal));
-        return found is [var only] ? only : throw new UserException(
-            ExitCodes.Usage,
+        return found is [var only] ? only : throw UserException.Usage(
             found.Length == 0
                 ? $"There is no data directory in {folder}. Name one with --data, or set up a "
                     + "company with: tomada start --data DIR"

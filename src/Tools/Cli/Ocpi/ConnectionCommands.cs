@@ -106,8 +106,7 @@ internal static class ConnectionCommands
             if (parsed.GetValue(url) is null && file is { Exists: true })
             {
                 // It may hold the backend's token, and --url was forgotten.
-                throw new UserException(
-                    ExitCodes.Usage,
+                throw UserException.Usage(
                     $"{file} exists. Add --url to use its token, or name a new file for the "
                     + "node's token.");
             }

@@ -54,8 +54,8 @@ internal static class OcppCommand
         ];
         Array.ForEach(operations, command.Add);
         command.SetAction((parsed, stop) => RunAsync(
-            parsed.GetValue(config) ?? throw new UserException(
-                ExitCodes.Usage, "give a subcommand or --config. See 'tomada ocpp --help'."),
+            parsed.GetValue(config) ?? throw UserException.Usage(
+                "give a subcommand or --config. See 'tomada ocpp --help'."),
             parsed.GetValue(trace),
             stop));
         return command;

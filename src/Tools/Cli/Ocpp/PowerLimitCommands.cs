@@ -170,8 +170,7 @@ internal static class PowerLimitCommands
             text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal kw)
             && kw <= MaxKw
                 ? (int)(kw * WattsPerKilowatt)
-                : throw new UserException(
-                    ExitCodes.Usage,
+                : throw UserException.Usage(
                     $"--kw: '{text}' is not a number from 0 to {MaxKw:0}. Write it like 43.5.");
     }
 
@@ -179,7 +178,7 @@ internal static class PowerLimitCommands
     private static int WattsOf(int? phaseA, int voltageV) => phaseA is { } amperes
         ? (int)Math.Clamp(
             (decimal)amperes * voltageV * PhaseLoad.Phases, 0, ManagementLimits.PowerLimitMaxW)
-        : throw new UserException(ExitCodes.Usage, "Give the limit with --kw, --amps or both.");
+        : throw UserException.Usage("Give the limit with --kw, --amps or both.");
 
     private static string Kw(long watts) =>
         string.Create(CultureInfo.InvariantCulture, $"{watts / WattsPerKilowatt:0.###} kW");

@@ -68,8 +68,7 @@ internal static class SendToChargers
         }
         catch (JsonException invalid)
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 $"--payload is not valid JSON at line {invalid.LineNumber + 1}, byte "
                 + $"{invalid.BytePositionInLine + 1}. Put it in single quotes in a shell.");
         }

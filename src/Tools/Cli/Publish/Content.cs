@@ -29,13 +29,13 @@ internal static class Content
         catch (Exception missing)
             when (missing is FileNotFoundException or DirectoryNotFoundException)
         {
-            throw new UserException(ExitCodes.Usage, $"{file}: no such file; check the path");
+            throw UserException.Usage($"{file}: no such file; check the path");
         }
         catch (Exception unreadable) when (unreadable
             is IOException or UnauthorizedAccessException or JsonException
             or ArgumentException)
         {
-            throw new UserException(ExitCodes.Usage, $"{file}: {unreadable.Message}");
+            throw UserException.Usage($"{file}: {unreadable.Message}");
         }
     }
 
@@ -43,7 +43,7 @@ internal static class Content
     public static T Read<T>(byte[] content, string file, Codec<T> codec) =>
         SavedJson.TryRead(content, codec, out T? value, out string? why)
             ? value
-            : throw new UserException(ExitCodes.Usage, $"{file}: {why}");
+            : throw UserException.Usage($"{file}: {why}");
 
     /// <summary>
     /// Rejects a mistyped time zone or currency before it is submitted. The ledger cannot
@@ -54,14 +54,14 @@ internal static class Content
     {
         if (body is PutLocation { TimeZone: var zone } && !LocalClock.IsZone(zone))
         {
-            throw new UserException(
-                ExitCodes.Usage, $"{file}: timeZone: {TimeZones.WhyNot(zone)}");
+            throw UserException.Usage(
+                $"{file}: timeZone: {TimeZones.WhyNot(zone)}");
         }
 
         if (PriceUnits.Of(body) is [{ Currency.Code: var code }, ..] && !Currencies.Has(code))
         {
-            throw new UserException(
-                ExitCodes.Usage, $"{file}: currency: {Currencies.WhyNot(code)}");
+            throw UserException.Usage(
+                $"{file}: currency: {Currencies.WhyNot(code)}");
         }
     }
 

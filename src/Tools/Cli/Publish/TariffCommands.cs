@@ -80,7 +80,7 @@ internal static class TariffCommands
         }
         catch (UserException wrong)
         {
-            throw new UserException(ExitCodes.Usage, wrong.Message);
+            throw UserException.Usage(wrong.Message);
         }
     }
 

@@ -246,7 +246,7 @@ internal static class SessionCommands
         string? cause = parsed.GetValue(s_cause);
         if (id is null == string.IsNullOrEmpty(cause))
         {
-            throw new UserException(ExitCodes.Usage, "Give either a session ID or --cause.");
+            throw UserException.Usage("Give either a session ID or --cause.");
         }
 
         Option[] unfit =
@@ -254,7 +254,7 @@ internal static class SessionCommands
         if (Array.Find(unfit, each => parsed.GetResult(each) is { Implicit: false }) is { } option)
         {
             string other = id is null ? "--cause" : "a session ID";
-            throw new UserException(ExitCodes.Usage, $"{option.Name} cannot be used with {other}.");
+            throw UserException.Usage($"{option.Name} cannot be used with {other}.");
         }
 
         return id is not null ? null : new(

@@ -13,8 +13,7 @@ public static class CarLibrary
     /// <exception cref="UserException">There is none.</exception>
     public static VehicleModel Find(string option, string named) => File.Exists(named)
         ? Texts.Read(named, VehicleModel.Codec)
-        : VehicleModels.Find(named) ?? throw new UserException(
-            ExitCodes.Usage,
+        : VehicleModels.Find(named) ?? throw UserException.Usage(
             $"{option}: '{named}' is not a car model. Use a model file, or one of: "
             + string.Join(", ", VehicleModels.All.Select(each => each.Id)));
 }

@@ -107,16 +107,15 @@ internal sealed class RecoverCommand : Command
         int seconds = parsed.GetValue(_timeout);
         if (seconds is < 1 or > TimeoutSecondsMax)
         {
-            throw new UserException(
-                ExitCodes.Usage, $"Invalid --timeout {seconds}. Use 1 to {TimeoutSecondsMax}.");
+            throw UserException.Usage(
+                $"Invalid --timeout {seconds}. Use 1 to {TimeoutSecondsMax}.");
         }
 
         DirectoryInfo? mirror = parsed.GetValue(_mirror);
         Digest? accepted = parsed.GetValue(_acceptBreak);
         if (accepted is not null && (without.Length > 0 || acceptsLoss || mirror is not null))
         {
-            throw new UserException(
-                ExitCodes.Usage,
+            throw UserException.Usage(
                 "--accept-break starts no recovery. Remove --without, --accept-loss and --mirror.");
         }
 
