@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Tomada.Common;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
@@ -49,8 +50,7 @@ public sealed partial class ReplicationLoop
     private readonly OutputWriter _writer;
     private readonly OutputReport _report;
 
-    private readonly TaskCompletionSource _farAhead =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _farAhead = Signal.New();
 
     private volatile bool _isWaiting;
     private long _tickedAtMs;

@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
+using Tomada.Common;
 
 namespace Tomada.OcpiSimulator;
 
 /// <summary>Holds what all parts of one backend share, and wakes the callers that wait.</summary>
 internal sealed class BackendContext(BackendOptions options)
 {
-    private TaskCompletionSource _changed = NewSignal();
+    private TaskCompletionSource _changed = Signal.New();
 
     public BackendOptions Options => options;
 
@@ -76,7 +77,7 @@ internal sealed class BackendContext(BackendOptions options)
         return OcpiReply.Invalid(fault);
     }
 
-    public void Signal() => Interlocked.Exchange(ref _changed, NewSignal()).SetResult();
+    public void Signal() => Interlocked.Exchange(ref _changed, Signal.New()).SetResult();
 
     /// <summary>Calls <paramref name="find"/> after each change until it returns a value.</summary>
     public async Task<T> WaitAsync<T>(Func<T?> find, string description)
@@ -104,9 +105,6 @@ internal sealed class BackendContext(BackendOptions options)
             }
         }
     }
-
-    private static TaskCompletionSource NewSignal() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private void Append<T>(ConcurrentQueue<T> history, T item)
     {

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Tomada.Common;
 
 namespace Tomada.OcpiSimulator;
 
@@ -16,8 +17,7 @@ public sealed class SimulatedSession
     private readonly JsonObject _connector;
     private readonly JsonObject? _tariff;
     private readonly JsonObject _token;
-    private readonly TaskCompletionSource _announced =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _announced = Signal.New();
 
     private Task<JsonObject>? _stopping;
     private bool _hasEnded;

@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Devices;

@@ -1,3 +1,5 @@
+using Tomada.Common;
+
 namespace Tomada.Devices;
 
 /// <summary>

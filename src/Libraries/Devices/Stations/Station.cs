@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 

@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Threading.Channels;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
@@ -40,7 +41,7 @@ public sealed partial class PublicLog
     private readonly LoopWait _wait = new();
     private CosignedHead? _newest;
     private CosignedHead? _unkept;
-    private TaskCompletionSource _moved = NewSignal();
+    private TaskCompletionSource _moved = Signal.New();
     private long _keptAtMs;
     private (long Height, long AtMs) _stood;
     private bool _saidBlocked;
@@ -328,7 +329,7 @@ public sealed partial class PublicLog
             _unkept = newest;
             Cosigned.See(newest!);
             Volatile.Write(ref _newest, newest);
-            Interlocked.Exchange(ref _moved, NewSignal()).SetResult();
+            Interlocked.Exchange(ref _moved, Signal.New()).SetResult();
         }
 
         if (_unkept is not null && NowMs() >= KeepAtMs)
@@ -342,9 +343,6 @@ public sealed partial class PublicLog
         _peers.Send(to, PeerMessage.Codec.Encode(message));
 
     private long NowMs() => _wall.MonotonicMs();
-
-    private static TaskCompletionSource NewSignal() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private sealed record WitnessAsked(Checkpoint Head)
     {

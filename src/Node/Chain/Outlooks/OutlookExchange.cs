@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Threading.Channels;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
@@ -55,7 +56,7 @@ internal sealed partial class OutlookExchange
         ImmutableSortedDictionary<CompanyId, long>.Empty;
 
     private long _words;
-    private TaskCompletionSource _moved = NewSignal();
+    private TaskCompletionSource _moved = Signal.New();
 
     public OutlookExchange(
         LedgerClient desk, SignMessage sign, IPeerChannel peers, TimeProvider wall, ILogger logger)
@@ -239,7 +240,7 @@ internal sealed partial class OutlookExchange
         Volatile.Write(ref _book, _book.With(content, _desk.State.Evses, NowMs()));
         long word = Interlocked.Increment(ref _words);
         Volatile.Write(ref _newest, _newest.SetItem(owner, word));
-        Interlocked.Exchange(ref _moved, NewSignal()).SetResult();
+        Interlocked.Exchange(ref _moved, Signal.New()).SetResult();
     }
 
     private void Reply(CompanyId to, HashSet<EvseId> asked, IReadOnlyList<StationShown> stations)
@@ -279,9 +280,6 @@ internal sealed partial class OutlookExchange
         _peers.Send(to, PeerMessage.Codec.Encode(message));
 
     private long NowMs() => _wall.MonotonicMs();
-
-    private static TaskCompletionSource NewSignal() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

@@ -33,7 +33,7 @@ internal sealed class BankService(
 {
     // Holds one item while a request runs.
     private readonly Channel<bool> _running = Channel.CreateBounded<bool>(1);
-    private TaskCompletionSource _saved = NewSignal();
+    private TaskCompletionSource _saved = Signal.New();
 
     public string DataDirectory => store.DataDirectory;
 
@@ -66,7 +66,7 @@ internal sealed class BankService(
                     if (saves)
                     {
                         journal.Save();
-                        Interlocked.Exchange(ref _saved, NewSignal()).SetResult();
+                        Interlocked.Exchange(ref _saved, Signal.New()).SetResult();
                         if (partners is not null)
                         {
                             await partners.RecordAsync(
@@ -131,9 +131,6 @@ internal sealed class BankService(
         TransactionResult result = await client.SubmitAsync(match.ToBody()!, stop);
         return result.IsApplied ? null : RejectionText.Of(result, isPortuguese) ?? result.Explain();
     }
-
-    private static TaskCompletionSource NewSignal() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private ControlProblemException Unavailable(Exception failure)
     {

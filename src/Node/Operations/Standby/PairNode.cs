@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
+using Tomada.Common;
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
@@ -22,7 +23,7 @@ internal sealed class PairNode : IDisposable
     private readonly StandbyRole _standby;
     private volatile RoleFile _role = new(PairRole.Standby);
     private volatile Promotion? _promotion;
-    private TaskCompletionSource _changed = NewSignal();
+    private TaskCompletionSource _changed = Signal.New();
 
     public PairNode(
         string dataDirectory, StandbyConfig config, PairHost host, TimeProvider wall,
@@ -116,7 +117,7 @@ internal sealed class PairNode : IDisposable
         }
     }
 
-    public void Notify() => Interlocked.Exchange(ref _changed, NewSignal()).SetResult();
+    public void Notify() => Interlocked.Exchange(ref _changed, Signal.New()).SetResult();
 
     /// <summary>Waits for a period, or less if <paramref name="changed"/> completes.</summary>
     public async Task PauseAsync(Task changed, TimeSpan period, CancellationToken stop)
@@ -231,9 +232,6 @@ internal sealed class PairNode : IDisposable
     }
 
     private static string RestartAdvice => "Start it again, then run 'tomada standby status'.";
-
-    private static TaskCompletionSource NewSignal() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     // A full copy can take minutes, which is too long for a thread of the pool.
     private static Task<Segment> ReadAsync(Func<Segment> read, CancellationToken ct) =>

@@ -21,8 +21,7 @@ public sealed class Database : IDisposable
     private readonly string? _whyNotClear;
     private readonly SqliteConnection _writer;
     private readonly WriteQueue _queue;
-    private readonly TaskCompletionSource _failed =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _failed = Signal.New();
 
     private Revision? _revision;
     private StoreFailedException? _failure;

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Common;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
@@ -21,11 +22,9 @@ internal sealed class FeedModule : OcpiModule
     private readonly Func<TariffId, bool> _isBackendTariff;
     private readonly FeedPusher _pusher;
     private readonly Wakeup _partnersChanged = new();
-    private readonly TaskCompletionSource _networkFilled =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _networkFilled = Signal.New();
 
-    private readonly TaskCompletionSource _ownFilled =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _ownFilled = Signal.New();
 
     public FeedModule(
         OcpiContext context, IPeerCalls calls, ReadStations stations, bool isPublic,

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Common.Work;
@@ -18,8 +19,7 @@ internal sealed class MemberReader(
 
     private readonly Lock _gate = new();
     private readonly Wakeup _wakeup = new();
-    private readonly TaskCompletionSource _started =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _started = Signal.New();
 
     // While the member's list is read from the beginning, the statuses of the list before it.
     private Dictionary<string, EvseStatus>? _earlier;

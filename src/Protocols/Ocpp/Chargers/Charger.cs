@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Net;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Node.Common.Work;
@@ -37,8 +38,7 @@ internal sealed class Charger
     private readonly ReportHandler _desk;
     private readonly MessageFile _messages;
     private readonly CardMask _mask = new();
-    private readonly TaskCompletionSource _ready =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _ready = Signal.New();
 
     private readonly bool _isTraced;
     private long _heardAt;

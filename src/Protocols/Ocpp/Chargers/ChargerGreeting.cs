@@ -20,8 +20,8 @@ internal sealed class ChargerGreeting(
 
     private readonly ConnectorSeen[] _known = parts.Profile.Seen.Connectors ?? [];
     private readonly HashSet<int> _neverResponds = [];
-    private volatile TaskCompletionSource _responded = NewSignal();
-    private volatile TaskCompletionSource _booted = NewSignal();
+    private volatile TaskCompletionSource _responded = Signal.New();
+    private volatile TaskCompletionSource _booted = Signal.New();
     private DateTimeOffset _since = parts.Wall.GetUtcNow();
 
     /// <summary>Holds requests back until the response to a BootNotification is sent.</summary>
@@ -30,7 +30,7 @@ internal sealed class ChargerGreeting(
         if (call.Action == BootAction)
         {
             _since = parts.Wall.GetUtcNow();
-            _responded = _responded.Task.IsCompleted ? NewSignal() : _responded;
+            _responded = _responded.Task.IsCompleted ? Signal.New() : _responded;
             line.Link.HoldCallsUntil(_responded.Task);
         }
     }
@@ -55,7 +55,7 @@ internal sealed class ChargerGreeting(
         {
             // A station that is still starting reports its connectors as Unavailable.
             await WaitAsync(Never(), parts.Patience.BootSettles).ConfigureAwait(false);
-            _booted = NewSignal();
+            _booted = Signal.New();
             await ConvergeAsync(_booted.Task).ConfigureAwait(false);
         }
     }
@@ -173,8 +173,5 @@ internal sealed class ChargerGreeting(
         await signal.WaitAsync(timeout, parts.Wall, line.Link.Gone)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    private static Task Never() => NewSignal().Task;
-
-    private static TaskCompletionSource NewSignal() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private static Task Never() => Signal.New().Task;
 }

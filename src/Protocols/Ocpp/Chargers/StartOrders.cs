@@ -62,7 +62,7 @@ internal sealed class StartOrders(ChargerParts parts)
         [.. parts.Records.Read(RecordName, ChargerJson.Default.ExpectedStartArray)];
 
     private readonly Dictionary<EvseId, byte[]> _early = [];
-    private TaskCompletionSource _taken = New();
+    private TaskCompletionSource _taken = Signal.New();
 
     /// <summary>Where the plug is in, when the charger says; set by who hears it.</summary>
     public Func<ChargerEvse, int> ConnectorOf { get; set; } = evse => evse.Connectors[0];
@@ -111,7 +111,7 @@ internal sealed class StartOrders(ChargerParts parts)
             {
                 Save();
                 _taken.TrySetResult();
-                _taken = New();
+                _taken = Signal.New();
             }
         }
     }
@@ -316,9 +316,6 @@ internal sealed class StartOrders(ChargerParts parts)
 
     private static string NewTag() => DeviceApi.PlugCode.Of(
         System.Security.Cryptography.RandomNumberGenerator.GetBytes(DeviceApi.PlugCode.Length));
-
-    private static TaskCompletionSource New() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Chargers may change the case of a tag.</summary>
     private bool IsFor(ExpectedStart each, string tag) =>

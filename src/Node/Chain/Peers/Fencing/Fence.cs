@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Net;
 using System.Security.Cryptography;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
@@ -22,14 +23,11 @@ internal sealed class Fence
 {
     private readonly Lock _gate = new();
     private readonly Lock _saving = new();
-    private readonly TaskCompletionSource _stale =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _stale = Signal.New();
 
-    private readonly TaskCompletionSource _replaced =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _replaced = Signal.New();
 
-    private readonly TaskCompletionSource _confirmed =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _confirmed = Signal.New();
 
     private readonly long _startedAt;
     private readonly Dictionary<PublicKey, InstanceClaim> _newest;

@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using Microsoft.Data.Sqlite;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
@@ -22,7 +23,7 @@ public sealed class HistoryIndex : IDisposable
 
     // The writer's own: blocks without gap that go into one write.
     private readonly List<AppliedBlock> _gathered = [];
-    private TaskCompletionSource _moved = NewSignal();
+    private TaskCompletionSource _moved = Signal.New();
     private long _newest;
     private int _newestBatch;
 
@@ -373,9 +374,6 @@ public sealed class HistoryIndex : IDisposable
             newest = Interlocked.CompareExchange(ref _newest, height, newest);
         }
 
-        Interlocked.Exchange(ref _moved, NewSignal()).SetResult();
+        Interlocked.Exchange(ref _moved, Signal.New()).SetResult();
     }
-
-    private static TaskCompletionSource NewSignal() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -20,7 +21,7 @@ public sealed class StateHistory : IDisposable
         StateHistoryLimits.WaitingBytesMax,
         StateHistoryLimits.Rest);
 
-    private TaskCompletionSource _moved = NewSignal();
+    private TaskCompletionSource _moved = Signal.New();
 
     private StateHistory(StateHistoryFiles files) => _files = files;
 
@@ -118,12 +119,9 @@ public sealed class StateHistory : IDisposable
     private void Append(LedgerState state, ImmutableArray<StateValue>? written)
     {
         _files.Append(state, written, Pace.OfThisThread(() => _writer.MayTakeItsTime));
-        Interlocked.Exchange(ref _moved, NewSignal()).SetResult();
+        Interlocked.Exchange(ref _moved, Signal.New()).SetResult();
     }
 
     private static long BytesOf(AppliedBlock block) =>
         block.Written.Sum(each => (long)each.Bytes.Length);
-
-    private static TaskCompletionSource NewSignal() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

@@ -1,9 +1,11 @@
+using Tomada.Common;
+
 namespace Tomada.Node.Common.Work;
 
 /// <summary>Wakes one background loop. A signal before the wait is not lost. Thread-safe.</summary>
 internal sealed class Wakeup
 {
-    private TaskCompletionSource _signal = Create();
+    private TaskCompletionSource _signal = Signal.New();
     private volatile Task[]? _awaited;
 
     /// <summary>Whether the loop is waiting, and nothing has happened that ends the wait.</summary>
@@ -38,7 +40,7 @@ internal sealed class Wakeup
             _awaited = null;
         }
 
-        Interlocked.Exchange(ref _signal, Create());
+        Interlocked.Exchange(ref _signal, Signal.New());
         ct.ThrowIfCancellationRequested();
     }
 
@@ -47,7 +49,4 @@ internal sealed class Wakeup
     // Timers count whole milliseconds, and would fire just before the work is due.
     private static TimeSpan RoundUp(TimeSpan delay) =>
         TimeSpan.FromMilliseconds(Math.Min(Math.Ceiling(delay.TotalMilliseconds), int.MaxValue));
-
-    private static TaskCompletionSource Create() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

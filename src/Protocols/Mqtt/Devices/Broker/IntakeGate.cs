@@ -1,3 +1,5 @@
+using Tomada.Common;
+
 namespace Tomada.Node.Devices.Broker;
 
 /// <summary>
@@ -6,8 +8,7 @@ namespace Tomada.Node.Devices.Broker;
 /// </summary>
 internal sealed class IntakeGate
 {
-    private readonly TaskCompletionSource _ended =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _ended = Signal.New();
 
     private volatile bool _isClosed;
     private int _inside;

@@ -1,12 +1,12 @@
-namespace Tomada.Devices;
+namespace Tomada.Common;
 
-/// <summary>Something that happens once, and wakes who waits for it elsewhere.</summary>
-internal static class Signal
+/// <summary>Creates signals whose waiters never run on the thread that sets them.</summary>
+public static class Signal
 {
     public static TaskCompletionSource New() =>
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>One that has happened.</summary>
+    /// <summary>Creates a signal that is already set.</summary>
     public static TaskCompletionSource Given()
     {
         TaskCompletionSource given = New();
