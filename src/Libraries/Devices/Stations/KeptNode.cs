@@ -22,7 +22,9 @@ internal sealed class KeptNode(string folder)
         if (lines.Length == 2 && long.TryParse(
             lines[0], NumberStyles.None, CultureInfo.InvariantCulture, out long saidAtMs))
         {
-            _kept = TryParse(lines[1]) is { } node ? new(node, new Timestamp(saidAtMs)) : null;
+            _kept = JsonLine.TryParse(lines[1], NodeBody.Json) is { } node
+                ? new(node, new Timestamp(saidAtMs))
+                : null;
         }
 
         return _kept;
@@ -49,18 +51,6 @@ internal sealed class KeptNode(string folder)
         return kept.Node.Network == node.Network && kept.Node.Factor == node.Factor
             && Math.Abs(toldMs - node.Now.UnixMs)
                 <= ClientLimits.KeptClockOffMax.TotalMilliseconds * node.Factor;
-    }
-
-    private static NodeBody? TryParse(string line)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(line, NodeBody.Json);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
     }
 
     /// <summary>What a node said.</summary>

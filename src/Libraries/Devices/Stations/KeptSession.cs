@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text.Json;
 using Tomada.DeviceApi;
 
 namespace Tomada.Devices;
@@ -51,25 +50,13 @@ public sealed record KeptSession(ImmutableArray<SessionBody> Messages, int SentU
             {
                 transaction = new MessageId(id);
             }
-            else if (TryParse(line) is { } message && message.TxSeq == messages.Count)
+            else if (JsonLine.TryParse(line, SessionBody.Json) is { } message
+                && message.TxSeq == messages.Count)
             {
                 messages.Add(message);
             }
         }
 
         return new KeptSession(messages.ToImmutable(), sentUpTo) { Transaction = transaction };
-    }
-
-    /// <summary>Null for a line that a power cut left unfinished.</summary>
-    private static SessionBody? TryParse(string line)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(line, SessionBody.Json);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
     }
 }

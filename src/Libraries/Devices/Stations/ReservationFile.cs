@@ -18,7 +18,8 @@ internal sealed class ReservationFile(string folder, EvseId evse)
     /// <summary>What was kept last. A line that cannot be read is none: the company says all of
     /// them again after the next boot.</summary>
     public ImmutableArray<ReserveCommand> Load() => File.Exists(_path)
-        ? [.. File.ReadLines(_path).Select(TryParse).OfType<ReserveCommand>()]
+        ? [.. File.ReadLines(_path)
+            .Select(line => JsonLine.TryParse(line, ReserveCommand.Json)).OfType<ReserveCommand>()]
         : [];
 
     /// <summary>
@@ -39,16 +40,4 @@ internal sealed class ReservationFile(string folder, EvseId evse)
             each.Leg, evse, each.Window, each.LeadMs, each.SecretHash!.Value, each.EnergyWh,
             each.Retries ? true : null),
         ReserveCommand.Json);
-
-    private static ReserveCommand? TryParse(string line)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(line, ReserveCommand.Json);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
 }

@@ -37,21 +37,12 @@ internal sealed record AdHocRecord(AdHocState State, ReportRequest Report)
     public bool HasPayer => Report.Authorization is not null || State.Card is not null;
 
     /// <summary>Returns null if the text is not a record.</summary>
-    public static AdHocRecord? Parse(string text)
-    {
-        try
-        {
-            return text.TrimEnd().Split('\n') is [var first, var second]
-                && JsonSerializer.Deserialize(first, AdHocJson.Default.AdHocState) is { } state
-                && JsonSerializer.Deserialize(second, ReportRequest.Json) is { } report
-                ? new AdHocRecord(state, report)
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    public static AdHocRecord? Parse(string text) =>
+        text.TrimEnd().Split('\n') is [var first, var second]
+        && JsonLine.TryParse(first, AdHocJson.Default.AdHocState) is { } state
+        && JsonLine.TryParse(second, ReportRequest.Json) is { } report
+            ? new AdHocRecord(state, report)
+            : null;
 
     public string ToText() => JsonSerializer.Serialize(State, AdHocJson.Default.AdHocState) + "\n"
         + JsonSerializer.Serialize(Report, ReportRequest.Json) + "\n";

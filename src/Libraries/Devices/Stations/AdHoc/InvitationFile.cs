@@ -60,19 +60,10 @@ internal sealed class InvitationFile(string folder, EvseId evse, PowerSupply pow
         }
     }
 
-    private Invitation? Load()
-    {
-        try
-        {
-            return File.Exists(_path) && File.ReadAllLines(_path) is [var time, var json]
-                && long.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out long ms)
-                && JsonSerializer.Deserialize(json, StartCommand.Json) is { } command
-                ? new Invitation(new Timestamp(ms), command)
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    private Invitation? Load() =>
+        File.Exists(_path) && File.ReadAllLines(_path) is [var time, var json]
+        && long.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out long ms)
+        && JsonLine.TryParse(json, StartCommand.Json) is { } command
+            ? new Invitation(new Timestamp(ms), command)
+            : null;
 }
