@@ -20,9 +20,6 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
     private int[] _lost = [];
     private bool _isSilent = true;
 
-    /// <summary>Called with the connector number after a status applies, outside locks.</summary>
-    public Action<int> Changed { get; set; } = _ => { };
-
     /// <summary>Whether a queued status waits to apply.</summary>
     public bool HasTimeouts => _queued.Count > 0;
 
@@ -116,7 +113,6 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
         }
 
         Say();
-        Changed(report.Connector);
     }
 
     /// <summary>Applies queued statuses that are due, and finds faults in a transaction.</summary>
@@ -141,7 +137,6 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
 
         _faultedInUse = faultedInUse;
         Say();
-        Array.ForEach(ready, each => Changed(each.Connector));
     }
 
     /// <summary>Shows a fault while a connector keeps charging after a request to stop.</summary>
