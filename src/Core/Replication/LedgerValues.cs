@@ -2,7 +2,6 @@ using System.Diagnostics.CodeAnalysis;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Tomada.Transparency;
 
 namespace Tomada.Replication;
 
@@ -387,22 +386,14 @@ internal sealed class LedgerValues(
             return true;
         }
 
-        seal = null;
-        if (!Block.Codec.TryDecode(bytes, out block, out _)
-            || !Entry.Codec.TryDecode(block.Entries[^1], out Entry? last, out _)
-            || last is not Seal found)
+        if (!SealedBlock.TryRead(bytes, out SealedBlock? read))
         {
+            (block, seal) = (null, null);
             return false;
         }
 
-        seal = found;
-        Digest[] leaves = [.. block.Entries[..^1].Select(entry => MerkleTree.LeafHash(entry))];
-        if (found.Count != leaves.Length || found.TransactionRoot != MerkleTree.Root(leaves))
-        {
-            return false;
-        }
-
-        _lastRead = (bytes, block, found);
+        (block, seal) = (read.Block, read.Seal);
+        _lastRead = (bytes, block, seal);
         return true;
     }
 }
