@@ -92,14 +92,6 @@ public sealed class StationImport(FeedFormat format, CompanyId? party, OcpiClien
     private static bool HasRecords(string file) =>
         File.Exists(file) && File.ReadAllText(file).Trim() != "[]";
 
-    private static void Write(string path, JsonArray records)
-    {
-        using MemoryStream text = new();
-        using (Utf8JsonWriter json = new(text, s_readable))
-        {
-            records.WriteTo(json);
-        }
-
-        OutputFile.Write(path, text.ToArray());
-    }
+    private static void Write(string path, JsonArray records) =>
+        OutputFile.Write(path, JsonBytes.Of(json => records.WriteTo(json), s_readable));
 }

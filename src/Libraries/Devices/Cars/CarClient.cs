@@ -283,13 +283,9 @@ public sealed class CarClient : IAsyncDisposable
     }
 
     /// <summary>How a car model is described in a plan request.</summary>
-    public static JsonElement DescribeVehicle(VehicleModel vehicle)
-    {
+    public static JsonElement DescribeVehicle(VehicleModel vehicle) =>
         // Where the figures come from is nothing to plan with.
-        using JsonDocument document = JsonDocument.Parse(
-            VehicleModel.Codec.EncodeJson(vehicle with { Source = null }));
-        return document.RootElement.Clone();
-    }
+        JsonElement.Parse(VehicleModel.Codec.EncodeJson(vehicle with { Source = null }));
 
     /// <summary>A trip of this car by its id; null when it has none of that id.</summary>
     public KeptTrip? FindTrip(TripId trip) => _memory.ReadTrip(trip);

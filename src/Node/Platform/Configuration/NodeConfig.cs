@@ -268,17 +268,12 @@ public sealed record NodeConfig(
     public void Save(string dataDirectory)
     {
         Directory.CreateDirectory(dataDirectory);
-        using MemoryStream text = new();
-        using (JsonDocument document = JsonDocument.Parse(Codec.EncodeJson(this)))
-        using (Utf8JsonWriter writer = new(
-            text, new JsonWriterOptions { Indented = true, NewLine = "\n" }))
-        {
-            document.WriteTo(writer);
-        }
+        byte[] text = JsonBytes.Of(
+            JsonElement.Parse(Codec.EncodeJson(this)).WriteTo,
+            new JsonWriterOptions { Indented = true, NewLine = "\n" });
 
-        text.WriteByte((byte)'\n');
         // The file holds the invitation code, so only its owner may read it.
-        AtomicFile.Replace(Path.Combine(dataDirectory, FileName), text.ToArray());
+        AtomicFile.Replace(Path.Combine(dataDirectory, FileName), [.. text, (byte)'\n']);
     }
 }
 

@@ -4,6 +4,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Unicode;
+using Tomada.Common;
 
 namespace Tomada.Node.Ocpi.Protocol;
 
@@ -38,16 +39,8 @@ internal static class OcpiJson
         }
     }
 
-    public static byte[] ToBytes(JsonNode node)
-    {
-        using MemoryStream bytes = new();
-        using (Utf8JsonWriter writer = new(bytes, s_writing))
-        {
-            node.WriteTo(writer);
-        }
-
-        return bytes.ToArray();
-    }
+    public static byte[] ToBytes(JsonNode node) =>
+        JsonBytes.Of(json => node.WriteTo(json), s_writing);
 
     /// <summary>Writes a time in UTC with whole seconds, which every backend reads.</summary>
     public static string Time(DateTimeOffset time) =>

@@ -41,11 +41,7 @@ internal abstract partial record OcppFrame(string Id)
         return frame is not null;
     }
 
-    private static JsonElement Parse(byte[] bytes)
-    {
-        using JsonDocument document = JsonDocument.Parse(WithValidText(bytes));
-        return document.RootElement.Clone();
-    }
+    private static JsonElement Parse(byte[] bytes) => JsonElement.Parse(WithValidText(bytes));
 
     /// <summary>
     /// Replaces invalid UTF-8 and unpaired surrogates. JSON with them parses, but reading such a

@@ -1,5 +1,5 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
+using Tomada.Common;
 
 namespace Tomada.Ocpp;
 
@@ -15,14 +15,5 @@ internal static class OcppMessages
     public static byte[] Failure(string id, string code, string text) =>
         Write(new JsonArray(4, id, code, text, new JsonObject()));
 
-    private static byte[] Write(JsonArray message)
-    {
-        using MemoryStream bytes = new();
-        using (Utf8JsonWriter writer = new(bytes))
-        {
-            message.WriteTo(writer);
-        }
-
-        return bytes.ToArray();
-    }
+    private static byte[] Write(JsonArray message) => JsonBytes.Of(json => message.WriteTo(json));
 }

@@ -1,6 +1,6 @@
-using System.Buffers;
 using System.Text;
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives.Encoding;
 
@@ -17,7 +17,7 @@ internal static class ExportRows
         "index,height,time,id,company,kind,lane,number,validUntil,outcome,reason,body,effects";
 
     /// <summary>The row as JSON, without the line's end.</summary>
-    public static byte[] Json(LogBlock block, int at) => Written(json =>
+    public static byte[] Json(LogBlock block, int at) => JsonBytes.Of(json =>
     {
         (Transaction content, TransactionEntry entry) = Of(block, at);
         json.WriteStartObject();
@@ -71,8 +71,8 @@ internal static class ExportRows
             content.ValidUntil,
             NameOf(entry.Outcome),
             entry.Outcome.Detail,
-            Encoding.UTF8.GetString(Written(json => WriteBody(json, content.Body))),
-            Encoding.UTF8.GetString(Written(json => WriteEffects(json, entry))));
+            Encoding.UTF8.GetString(JsonBytes.Of(json => WriteBody(json, content.Body))),
+            Encoding.UTF8.GetString(JsonBytes.Of(json => WriteEffects(json, entry))));
     }
 
     private static (Transaction Content, TransactionEntry Entry) Of(LogBlock block, int at) =>
@@ -97,15 +97,4 @@ internal static class ExportRows
 
     private static string NameOf(Outcome outcome) =>
         EnumNames.UpperSnake(outcome.Code.ToString());
-
-    internal static byte[] Written(Action<Utf8JsonWriter> write)
-    {
-        ArrayBufferWriter<byte> buffer = new();
-        using (Utf8JsonWriter json = new(buffer))
-        {
-            write(json);
-        }
-
-        return buffer.WrittenSpan.ToArray();
-    }
 }

@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Transparency;
@@ -39,7 +40,7 @@ internal sealed class ExportSums(Digest network, long from, long to)
     }
 
     /// <summary>The manifest (docs/reference/audit-files.md).</summary>
-    public byte[] ToJson() => ExportRows.Written(json =>
+    public byte[] ToJson() => JsonBytes.Of(json =>
     {
         json.WriteStartObject();
         json.WriteString("dataset", "transactions");

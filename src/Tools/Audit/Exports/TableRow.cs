@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Audit;
@@ -21,7 +22,7 @@ internal sealed record TableRow(
     string Body,
     string Effects)
 {
-    public byte[] ToBytes() => ExportRows.Written(json =>
+    public byte[] ToBytes() => JsonBytes.Of(json =>
     {
         json.WriteStartObject();
         json.WriteNumber("index", Index);

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Routing;
 
@@ -147,17 +148,8 @@ internal static class Samples
         }
         """;
 
-    private static string Indented(VehicleModel car)
-    {
-        using JsonDocument json = JsonDocument.Parse(VehicleModel.Codec.EncodeJson(car));
-        using MemoryStream text = new();
-        using (Utf8JsonWriter writer = new(
-            text, new JsonWriterOptions { Indented = true, NewLine = "\n" }))
-        {
-            json.WriteTo(writer);
-        }
-
-        return Encoding.UTF8.GetString(text.ToArray())
-            .Replace("\n", "\n  ", StringComparison.Ordinal);
-    }
+    private static string Indented(VehicleModel car) => Encoding.UTF8.GetString(JsonBytes.Of(
+        JsonElement.Parse(VehicleModel.Codec.EncodeJson(car)).WriteTo,
+        new JsonWriterOptions { Indented = true, NewLine = "\n" }))
+        .Replace("\n", "\n  ", StringComparison.Ordinal);
 }
