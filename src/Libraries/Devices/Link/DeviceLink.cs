@@ -100,7 +100,7 @@ public sealed class DeviceLink : IAsyncDisposable
             {
                 break;
             }
-            catch (Exception failed) when (LinkMessages.IsTransport(failed))
+            catch (Exception failed) when (MqttClients.IsTransport(failed))
             {
                 why = MqttSignIn.Describe(failed);
             }
@@ -280,7 +280,7 @@ public sealed class DeviceLink : IAsyncDisposable
             return result.ToPublished();
         }
         catch (Exception failed)
-            when (LinkMessages.IsTransport(failed) || failed is NullReferenceException)
+            when (MqttClients.IsTransport(failed) || failed is NullReferenceException)
         {
             // MQTTnet reports a cancellation as a timeout. It throws NullReferenceException if the
             // connection closes during a publish.
@@ -354,7 +354,7 @@ public sealed class DeviceLink : IAsyncDisposable
             await _client.DisconnectAsync(new MqttClientDisconnectOptions { Reason = reason })
                 .ConfigureAwait(false);
         }
-        catch (Exception failed) when (LinkMessages.IsTransport(failed))
+        catch (Exception failed) when (MqttClients.IsTransport(failed))
         {
             // It is lost already, which is what was wanted.
         }
@@ -387,7 +387,7 @@ public sealed class DeviceLink : IAsyncDisposable
                     new MqttClientDisconnectOptions(), stop.Token).ConfigureAwait(false);
             }
         }
-        catch (Exception failed) when (LinkMessages.IsTransport(failed))
+        catch (Exception failed) when (MqttClients.IsTransport(failed))
         {
             // The will says the same in our stead.
         }

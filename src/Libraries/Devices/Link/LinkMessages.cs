@@ -1,5 +1,4 @@
 using MQTTnet;
-using MQTTnet.Exceptions;
 using MQTTnet.Packets;
 using MQTTnet.Protocol;
 using Tomada.DeviceApi;
@@ -17,15 +16,6 @@ public sealed record Published(bool Accepted, string? Why);
 /// <summary>What is told of connections.</summary>
 internal static class LinkMessages
 {
-    /// <summary>What goes wrong with them, and passes.</summary>
-    public static bool IsTransport(Exception failed) => failed
-        is MqttCommunicationException or MqttClientNotConnectedException
-            or MqttProtocolViolationException
-        or OperationCanceledException or TimeoutException or IOException
-            or System.Net.Sockets.SocketException
-        or System.Security.Authentication.AuthenticationException
-        or InvalidOperationException or ObjectDisposedException;
-
     /// <summary>A message of a device, as its topic wants it delivered.</summary>
     public static MqttApplicationMessage Of(DeviceAddress from, UpTopic topic, byte[] payload) =>
         new MqttApplicationMessageBuilder()

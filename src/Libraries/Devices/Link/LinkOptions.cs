@@ -1,6 +1,4 @@
 using System.Net;
-using System.Net.Security;
-using System.Security.Cryptography.X509Certificates;
 using MQTTnet;
 using MQTTnet.Formatter;
 using MQTTnet.Protocol;
@@ -120,27 +118,10 @@ public sealed record LinkOptions
             options = options.WithTlsOptions(tls => tls
                 .UseTls()
                 .WithTargetHost(Url?.IdnHost ?? $"{((IPEndPoint)Broker).Address}")
-                .WithCertificateValidationHandler(IsTrusted));
+                .WithCertificateValidationHandler(
+                    shown => MqttClients.IsTrusted(shown, AuthorityPem, Wall)));
         }
 
         return options.Build();
-    }
-
-    /// <summary>The company's authority signed it, for this address, and it is good now.</summary>
-    private bool IsTrusted(MqttClientCertificateValidationEventArgs shown)
-    {
-        if (AuthorityPem is null
-            || (shown.SslPolicyErrors & ~SslPolicyErrors.RemoteCertificateChainErrors) != 0)
-        {
-            return shown.SslPolicyErrors == SslPolicyErrors.None;
-        }
-
-        using X509Chain chain = new();
-        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        chain.ChainPolicy.CustomTrustStore.ImportFromPem(AuthorityPem);
-        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        chain.ChainPolicy.VerificationTime = Wall.GetUtcNow().UtcDateTime;
-        using X509Certificate2 certificate = new(shown.Certificate);
-        return chain.Build(certificate);
     }
 }

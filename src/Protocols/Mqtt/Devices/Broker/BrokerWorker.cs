@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
 using System.Threading.Channels;
 using MQTTnet;
@@ -8,6 +7,7 @@ using MQTTnet.Formatter;
 using MQTTnet.Protocol;
 using Tomada.Common;
 using Tomada.DeviceApi;
+using Tomada.Devices;
 using Tomada.Node.Configuration;
 
 namespace Tomada.Node.Devices.Broker;
@@ -37,8 +37,8 @@ internal sealed class BrokerWorker : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _backlogGate = new();
     private IEnumerator<Outgoing>? _backlog;
-    private TaskCompletionSource _lost = NewSignal();
-    private TaskCompletionSource _connected = NewSignal();
+    private TaskCompletionSource _lost = Signal.New();
+    private TaskCompletionSource _connected = Signal.New();
     private int _connection;
     private Task _working = Task.CompletedTask;
     private Task _sending = Task.CompletedTask;
@@ -154,41 +154,9 @@ internal sealed class BrokerWorker : IAsyncDisposable
                 .UseTls()
                 .WithTargetHost(options.Address.Host)
                 .WithRevocationMode(X509RevocationMode.NoCheck)
-                .WithCertificateValidationHandler(shown => IsTrusted(shown, options.AuthorityPem)));
+                .WithCertificateValidationHandler(
+                    shown => MqttClients.IsTrusted(shown, options.AuthorityPem)));
     }
-
-    /// <summary>Returns whether an exception is a transient connection failure.</summary>
-    internal static bool IsTransport(Exception failed) => failed
-        is MqttCommunicationException or MqttClientNotConnectedException
-            or MqttProtocolViolationException
-        or OperationCanceledException or TimeoutException or IOException
-            or System.Net.Sockets.SocketException
-        or System.Security.Authentication.AuthenticationException
-        or InvalidOperationException or ObjectDisposedException;
-
-    private static bool IsTrusted(
-        MqttClientCertificateValidationEventArgs shown, string? authorityPem)
-    {
-        if (authorityPem is null)
-        {
-            return shown.SslPolicyErrors == SslPolicyErrors.None;
-        }
-
-        if ((shown.SslPolicyErrors & ~SslPolicyErrors.RemoteCertificateChainErrors) != 0)
-        {
-            return false;
-        }
-
-        using X509Chain chain = new();
-        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        chain.ChainPolicy.CustomTrustStore.ImportFromPem(authorityPem);
-        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        using X509Certificate2 certificate = new(shown.Certificate);
-        return chain.Build(certificate);
-    }
-
-    private static TaskCompletionSource NewSignal() =>
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>
     /// Returns immediately. The acknowledgement waits for the disk, but this handler must not.
@@ -217,7 +185,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
             {
                 return;
             }
-            catch (Exception failed) when (IsTransport(failed))
+            catch (Exception failed) when (MqttClients.IsTransport(failed))
             {
                 bool isTlsByDefault = _options is { UsesTls: true, AuthorityPem: null };
                 BrokerLog.Lost(_logger, Name, failed.Message + (isTlsByDefault ? TlsAdvice : ""));
@@ -226,7 +194,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
             BrokerMetrics.Lost();
             if (_connected.Task.IsCompleted)
             {
-                _connected = NewSignal();
+                _connected = Signal.New();
             }
 
             // A half-failed attempt still counts as a connection and would block the next one.
@@ -243,7 +211,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
             await _client.PingAsync().ConfigureAwait(false);
             Interlocked.Exchange(ref _respondedAt, _wall.GetTimestamp());
         }
-        catch (Exception failed) when (IsTransport(failed))
+        catch (Exception failed) when (MqttClients.IsTransport(failed))
         {
             // These pings replace the library's keep-alive, so they must also end the connection.
             lost.TrySetResult();
@@ -256,7 +224,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
         {
             await _client.DisconnectAsync().ConfigureAwait(false);
         }
-        catch (Exception gone) when (IsTransport(gone))
+        catch (Exception gone) when (MqttClients.IsTransport(gone))
         {
             // It is already disconnected.
         }
@@ -269,7 +237,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
         using CancellationTokenSource either =
             CancellationTokenSource.CreateLinkedTokenSource(stop, late.Token);
         CancellationToken ct = either.Token;
-        _lost = NewSignal();
+        _lost = Signal.New();
         Interlocked.Increment(ref _connection);
         MqttClientOptions options = OptionsFor(_options, _clientId)
             .WithCleanStart(false)
@@ -344,7 +312,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
         {
             await args.AcknowledgeAsync(ct).ConfigureAwait(false);
         }
-        catch (Exception failed) when (IsTransport(failed))
+        catch (Exception failed) when (MqttClients.IsTransport(failed))
         {
             // The acknowledgement was lost. The message is redelivered, and the handlers
             // deduplicate it.
@@ -387,7 +355,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
                 await _client.PublishAsync(message, ct).ConfigureAwait(false);
                 return;
             }
-            catch (Exception failed) when (IsTransport(failed))
+            catch (Exception failed) when (MqttClients.IsTransport(failed))
             {
                 ct.ThrowIfCancellationRequested();
                 await Task.WhenAny(lost, Task.Delay(BrokerLimits.WorkerRetryMin, _wall, ct))

@@ -1,6 +1,7 @@
 using MQTTnet;
 using MQTTnet.Protocol;
 using Tomada.DeviceApi;
+using Tomada.Devices;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 
@@ -191,7 +192,7 @@ public sealed class ExternalBroker : DeviceBroker
                 .ConfigureAwait(false);
             await client.DisconnectAsync().ConfigureAwait(false);
         }
-        catch (Exception failed) when (BrokerWorker.IsTransport(failed))
+        catch (Exception failed) when (MqttClients.IsTransport(failed))
         {
             // The node hears and tells the device nothing any more, connected or not.
             BrokerLog.NotDisconnected(_logger, device.User, failed.Message);
