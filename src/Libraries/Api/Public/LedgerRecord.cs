@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -29,16 +28,7 @@ public abstract class LedgerRecord(Action<Utf8JsonWriter> write)
 
     /// <summary>Decodes the record.</summary>
     /// <exception cref="UserException">This version does not understand it.</exception>
-    public T Read<T>(Codec<T> codec)
-    {
-        ArrayBufferWriter<byte> buffer = new();
-        using (Utf8JsonWriter json = new(buffer))
-        {
-            write(json);
-        }
-
-        return Decode(codec, JsonElement.Parse(buffer.WrittenSpan));
-    }
+    public T Read<T>(Codec<T> codec) => Decode(codec, JsonElement.Parse(JsonBytes.Of(write)));
 
     internal static T Decode<T>(Codec<T> codec, JsonElement json) =>
         codec.TryReadJson(json, out T? value, out string? why)

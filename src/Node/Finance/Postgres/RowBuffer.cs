@@ -1,8 +1,8 @@
-using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
 using Npgsql;
 using NpgsqlTypes;
+using Tomada.Common;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -70,29 +70,23 @@ internal sealed class RowBuffer(SqlTransaction sql)
         _count = 0;
     }
 
-    public static byte[] Json(IEnumerable<SqlRow> rows)
+    public static byte[] Json(IEnumerable<SqlRow> rows) => JsonBytes.Of(json =>
     {
-        ArrayBufferWriter<byte> bytes = new();
-        using (Utf8JsonWriter json = new(bytes))
+        json.WriteStartArray();
+        foreach (SqlRow row in rows)
         {
-            json.WriteStartArray();
-            foreach (SqlRow row in rows)
+            json.WriteStartObject();
+            foreach ((string column, object? value) in row.Where(x => x.Value is not null))
             {
-                json.WriteStartObject();
-                foreach ((string column, object? value) in row.Where(x => x.Value is not null))
-                {
-                    json.WritePropertyName(column);
-                    Write(json, value!);
-                }
-
-                json.WriteEndObject();
+                json.WritePropertyName(column);
+                Write(json, value!);
             }
 
-            json.WriteEndArray();
+            json.WriteEndObject();
         }
 
-        return bytes.WrittenSpan.ToArray();
-    }
+        json.WriteEndArray();
+    });
 
     private static void Write(Utf8JsonWriter json, object value)
     {
