@@ -15,23 +15,28 @@ internal static class HttpServer
     public static TimeSpan ShutdownTimeout { get; } = TimeSpan.FromSeconds(2);
 
     /// <summary>
+    /// Creates the builder of a listener, without logs.
     /// No listener reads configuration files, so none watches the working directory for them:
     /// every write of a store below it would wake the watcher.
     /// </summary>
-    public static string[] NoReload { get; } = ["--hostBuilder:reloadConfigOnChange=false"];
+    public static WebApplicationBuilder CreateBuilder(string name = "Tomada.Node")
+    {
+        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
+        {
+            ApplicationName = name,
+            EnvironmentName = Environments.Production,
+            Args = ["--hostBuilder:reloadConfigOnChange=false"],
+        });
+        builder.Logging.ClearProviders();
+        builder.Configuration.Sources.Clear();
+        return builder;
+    }
 
     /// <summary>Builds a listener without starting it. Its routes go behind the common checks.
     /// </summary>
     public static WebApplication Build(HttpListenerOptions options)
     {
-        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
-        {
-            ApplicationName = "Tomada.Node",
-            EnvironmentName = Environments.Production,
-            Args = NoReload,
-        });
-        builder.Logging.ClearProviders();
-        builder.Configuration.Sources.Clear();
+        WebApplicationBuilder builder = CreateBuilder();
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
             kestrel.AddServerHeader = false;

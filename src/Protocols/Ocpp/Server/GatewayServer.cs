@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Tomada.Common;
+using Tomada.Node.Common;
 
 namespace Tomada.Ocpp;
 
@@ -29,16 +30,9 @@ internal static class GatewayServer
     public static async Task<(WebApplication App, Refusals Refusals)> StartAsync(
         IPEndPoint listen, GatewayCertificate? certificate, Gateway gateway, CancellationToken stop)
     {
-        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
-        {
-            ApplicationName = "Tomada.Ocpp",
-            EnvironmentName = Environments.Production,
-            Args = ["--hostBuilder:reloadConfigOnChange=false"],
-        });
+        WebApplicationBuilder builder = HttpServer.CreateBuilder("Tomada.Ocpp");
         Refusals refusals = new(gateway, TimeProvider.System);
-        builder.Logging.ClearProviders();
         refusals.Follow(builder.Logging);
-        builder.Configuration.Sources.Clear();
         builder.WebHost.UseKestrelHttpsConfiguration();
         builder.WebHost.ConfigureKestrel(kestrel =>
         {

@@ -32,14 +32,7 @@ internal static class PeerServer
         IPEndPoint listen, NodeKeys keys, Admissions admissions,
         Func<PeerStream, CancellationToken, Task> accept, CancellationToken stop)
     {
-        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
-        {
-            ApplicationName = "Tomada.Node",
-            EnvironmentName = Environments.Production,
-            Args = HttpServer.NoReload,
-        });
-        builder.Logging.ClearProviders();
-        builder.Configuration.Sources.Clear();
+        WebApplicationBuilder builder = HttpServer.CreateBuilder();
         builder.ExpectBusyConnections();
         builder.WebHost.UseKestrelHttpsConfiguration();
         builder.WebHost.ConfigureKestrel(kestrel =>
