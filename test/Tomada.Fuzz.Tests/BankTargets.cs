@@ -39,7 +39,7 @@ internal static class BankTargets
 
     private static bool ReadsFile(byte[] bytes)
     {
-        BankFile[] files = [.. BankFile.Read("file", bytes)];
+        BankFile[] files = [.. BankFile.Read("file", new MemoryStream(bytes))];
         if (files.Length == 0 || files.Any(each => each.Rejection is null == each.Format is null))
         {
             throw new FindingException("a file is neither read nor rejected");

@@ -143,7 +143,7 @@ internal static class TextTargets
                 return false;
             }
 
-            Target.Same(bytes, Tiles.Encode(tile, (_, index) => hashes[(int)index]));
+            Target.Same(bytes, TileWriter.Encode(tile, (_, index) => hashes[(int)index]));
             return true;
         })
     {

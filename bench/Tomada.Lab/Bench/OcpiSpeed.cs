@@ -5,6 +5,7 @@ using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Scenario;
 using Tomada.OcpiSimulator;
+using Tomada.Testing.Nodes;
 
 namespace Tomada.Lab.Bench;
 

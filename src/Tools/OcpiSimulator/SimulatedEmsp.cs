@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 
 namespace Tomada.OcpiSimulator;
@@ -90,19 +89,6 @@ public sealed class SimulatedEmsp
             HttpMethod.Patch, "tokens", PathOf(body), body.Pick("valid", "last_updated"));
     }
 
-    /// <summary>Returns the first received EVSE that matches, with its location.</summary>
-    /// <exception cref="TimeoutException">No EVSE matched in time.</exception>
-    public async Task<(JsonObject Location, JsonObject Evse)> WaitForEvseAsync(
-        Func<JsonObject, JsonObject, bool> matches,
-        [CallerArgumentExpression(nameof(matches))] string description = "")
-    {
-        JsonObject? evse = null;
-        JsonObject location = await Locations.WaitForAsync(
-            each => (evse = each.Items("evses").FirstOrDefault(e => matches(each, e))) is not null,
-            description);
-        return (location, evse!);
-    }
-
     public Task<SimulatedCommand> StartSessionAsync(
         string uid, string locationId, string? evseUid = null, string? connectorId = null) =>
         SendCommandAsync(
@@ -175,10 +161,6 @@ public sealed class SimulatedEmsp
 
         return reply;
     }
-
-    public Task<OcpiReply> CancelBookingAsync(JsonObject request) => BookAsync(request.Copy().With(
-        "canceled",
-        new JsonObject { ["cancellation_reason"] = "TRAFFIC", ["who_canceled"] = "EMSP" }));
 
     /// <summary>Asks the tomada-trips module for plans.</summary>
     public Task<OcpiReply> PlanAsync(JsonObject request) =>

@@ -50,5 +50,5 @@ internal sealed class Log
 
     private byte[] Bytes(TileId tile) => tile.Level == TileId.Entries
         ? EntryBundle.Encode(_entries[(int)tile.Start..(int)(tile.Start + tile.Width)])
-        : Tiles.Encode(tile, Node);
+        : TileWriter.Encode(tile, Node);
 }

@@ -13,22 +13,6 @@ public delegate ReadOnlyMemory<byte> ReadTile(TileId tile);
 /// <summary>Tiles of hashes (C2SP tlog-tiles, Merkle Tree).</summary>
 public static class Tiles
 {
-    /// <summary>A tile's bytes, from stored nodes.</summary>
-    /// <param name="tile">A tile of hashes that is in the log that the nodes are of.</param>
-    /// <param name="read">Reads a node.</param>
-    public static byte[] Encode(TileId tile, ReadNode read)
-    {
-        Invariant.Require(tile.Level >= 0, "a bundle of entries holds no hashes");
-        byte[] bytes = new byte[tile.Width * Digest.Size];
-        for (int i = 0; i < tile.Width; i++)
-        {
-            read(tile.Level * TileId.Height, tile.FirstNode + i)
-                .CopyTo(bytes.AsSpan(i * Digest.Size));
-        }
-
-        return bytes;
-    }
-
     /// <summary>Reads a tile's bytes; refuses another length than its width times 32.</summary>
     public static bool TryParse(
         TileId tile,

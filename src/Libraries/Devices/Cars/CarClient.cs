@@ -251,10 +251,6 @@ public sealed class CarClient : IAsyncDisposable
         _memory.WriteBattery(_battery.EnergyWh, Place);
     }
 
-    /// <summary>Stops the session of a leg remotely.</summary>
-    public Task<Reply> StopAsync(LegId leg, CancellationToken ct) =>
-        Sessions.StopAsync(new(leg), ct);
-
     /// <summary>How the company has this car's trips; stops that were charged elsewhere are behind
     /// it then.</summary>
     public async Task<Reply> HistoryAsync(CancellationToken ct)
@@ -289,11 +285,6 @@ public sealed class CarClient : IAsyncDisposable
 
     /// <summary>A trip of this car by its id; null when it has none of that id.</summary>
     public KeptTrip? FindTrip(TripId trip) => _memory.ReadTrip(trip);
-
-    /// <summary>The same for a plan and its legs, in driving order.</summary>
-    public Task DriveAsync(
-        PlanBody plan, ImmutableArray<ReservedLegBody> legs, CancellationToken ct) =>
-        DriveAsync(new KeptTrip(legs[0].Leg.Trip, legs, plan, 0), ct);
 
     /// <summary>
     /// Drives what is left of a trip, from its departure on, charging at each reserved leg.

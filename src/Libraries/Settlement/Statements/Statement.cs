@@ -145,14 +145,6 @@ public sealed class Statement
         }
     }
 
-    /// <summary>Reads all lines into memory, and checks them against the ledger.</summary>
-    public async Task<List<StatementLine>> ReadAllAsync(CancellationToken stop)
-    {
-        List<StatementLine> lines = await LinesAsync(stop).ToListAsync(stop);
-        RequireWhole();
-        return lines;
-    }
-
     /// <summary>
     /// Checks that the lines of each period add up to the company's positions on the ledger. A
     /// statement of several periods checks only the closed ones, because the open one changes.

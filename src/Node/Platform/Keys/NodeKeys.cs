@@ -177,11 +177,6 @@ public sealed class NodeKeys : IDisposable
         }
     }
 
-    /// <summary>Reads the keys, or makes them when the directory has none.</summary>
-    public static NodeKeys LoadOrCreate(
-        string dataDirectory, CompanyId company, TimeProvider wall) =>
-        Exist(dataDirectory) ? Load(dataDirectory) : Create(dataDirectory, company, wall);
-
     /// <summary>
     /// Decrypts a box sealed for the identity key, or for the one that the last replacement
     /// retired; null if it is for another key or was modified. The node may be running.

@@ -130,7 +130,7 @@ public class TileTests
 
         Digest Stored(int level, long index) => nodes[(level, index)];
         var tiles = TileId.Between(0, Size).Where(tile => tile.Level >= 0).ToDictionary(
-            tile => tile, tile => Tiles.Encode(tile, Stored));
+            tile => tile, tile => TileWriter.Encode(tile, Stored));
         ReadNode read = Tiles.NodesOf(Size, tile => tiles[tile]);
         Assert.Equal(frontier.Root, MerkleTree.Root(Size, read));
         Assert.All(completed.Where(node => node.Index % 37 == 0), node =>

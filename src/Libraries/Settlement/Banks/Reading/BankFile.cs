@@ -19,10 +19,6 @@ public sealed record BankFile(
 
     private const int HeadLength = 4_096;
 
-    /// <inheritdoc cref="Read(string, Stream)"/>
-    public static ImmutableArray<BankFile> Read(string name, byte[] content) =>
-        Read(name, new MemoryStream(content, writable: false));
-
     /// <summary>
     /// Reads a statement, or each file of a zip archive. The format is recognized from the content.
     /// A rejected file of an archive does not affect the others.
