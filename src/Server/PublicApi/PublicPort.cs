@@ -123,7 +123,7 @@ public sealed class PublicPort(
         app.MapWhen(
             context => context.Request.Path.StartsWithSegments(prefix),
             path => configure(path.Use(next => context =>
-                requests.TryTake(AddressShares.HolderOf(context.Connection.RemoteIpAddress))
+                requests.TryTake(Admissions.SiteOf(context.Connection.RemoteIpAddress))
                     ? next(context)
                     : RejectAsync(context))));
     }

@@ -1,13 +1,12 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
-using Tomada.Common;
 
 namespace Tomada.OcpiSimulator;
 
 /// <summary>Holds what all parts of one backend share, and wakes the callers that wait.</summary>
 internal sealed class BackendContext(BackendOptions options)
 {
-    private TaskCompletionSource _changed = Signal.New();
+    private TaskCompletionSource _changed = NewSignal();
 
     public BackendOptions Options => options;
 
@@ -77,7 +76,7 @@ internal sealed class BackendContext(BackendOptions options)
         return OcpiReply.Invalid(fault);
     }
 
-    public void Signal() => Interlocked.Exchange(ref _changed, Signal.New()).SetResult();
+    public void Signal() => Interlocked.Exchange(ref _changed, NewSignal()).SetResult();
 
     /// <summary>Calls <paramref name="find"/> after each change until it returns a value.</summary>
     public async Task<T> WaitAsync<T>(Func<T?> find, string description)
@@ -105,6 +104,9 @@ internal sealed class BackendContext(BackendOptions options)
             }
         }
     }
+
+    private static TaskCompletionSource NewSignal() =>
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private void Append<T>(ConcurrentQueue<T> history, T item)
     {

@@ -1,6 +1,6 @@
 using System.Net;
-using System.Net.Sockets;
 using System.Threading.RateLimiting;
+using Tomada.Node.Peers.Transport;
 
 namespace Tomada.Node.PublicApi.Http;
 
@@ -12,8 +12,6 @@ namespace Tomada.Node.PublicApi.Http;
 /// <param name="perAddressMax">For one.</param>
 internal sealed class AddressShares(int max, int perAddressMax)
 {
-    private const int Ipv6PrefixBytes = 8;
-
     // A limiter runs a timer until it is disposed, so all instances use the same one.
     private static readonly PartitionedRateLimiter<Claim> s_limiter =
         PartitionedRateLimiter.CreateChained(
@@ -24,7 +22,7 @@ internal sealed class AddressShares(int max, int perAddressMax)
     public IDisposable? TryTake(IPAddress? address)
     {
         RateLimitLease lease =
-            s_limiter.AttemptAcquire(new Claim(this, HolderOf(address), max, perAddressMax));
+            s_limiter.AttemptAcquire(new(this, Admissions.SiteOf(address), max, perAddressMax));
         return lease.IsAcquired ? lease : null;
     }
 
@@ -35,29 +33,6 @@ internal sealed class AddressShares(int max, int perAddressMax)
         TryTake(context.Connection.RemoteIpAddress)
         ?? throw ApiProblem.Busy(
             $"Too many {what} are open. Close one, or retry later.");
-
-    /// <summary>An IPv4 address, or the /64 that one IPv6 subscriber holds.</summary>
-    public static IPAddress HolderOf(IPAddress? address)
-    {
-        if (address is null)
-        {
-            return IPAddress.None;
-        }
-
-        if (address.IsIPv4MappedToIPv6)
-        {
-            return address.MapToIPv4();
-        }
-
-        if (address.AddressFamily != AddressFamily.InterNetworkV6)
-        {
-            return address;
-        }
-
-        byte[] bytes = address.GetAddressBytes();
-        bytes.AsSpan(Ipv6PrefixBytes).Clear();
-        return new IPAddress(bytes);
-    }
 
     private static RateLimitPartition<T> Limit<T>(T key, int places) =>
         RateLimitPartition.GetConcurrencyLimiter(key, _ => new() { PermitLimit = places });

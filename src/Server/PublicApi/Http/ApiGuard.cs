@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.DriverApp;
+using Tomada.Node.Peers.Transport;
 using Tomada.Node.PublicApi.Following;
 using Tomada.Node.PublicApi.Proofs;
 
@@ -50,7 +51,7 @@ internal sealed class ApiGuard(NodeMetrics metrics, AddressRate rate, TimeProvid
 
     private ApiProblemException? Refuse(HttpContext context)
     {
-        if (!_requests.TryTake(AddressShares.HolderOf(context.Connection.RemoteIpAddress)))
+        if (!_requests.TryTake(Admissions.SiteOf(context.Connection.RemoteIpAddress)))
         {
             return ApiProblem.OfStatus(StatusCodes.Status429TooManyRequests);
         }
