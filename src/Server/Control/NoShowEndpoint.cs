@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Tomada.Api.Control;
 using Tomada.Charging;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -87,8 +88,12 @@ internal sealed class NoShowEndpoint(CompanyDevices devices, LedgerClient ledger
         if (leg.GivenUpAt is null && findArrival(booking.Leg) is { } arrival
             && DelayPolicy.FreeFrom(trip, leg, arrival) is var from && now < from)
         {
-            why = $"evse: the driver has reported a delay, and is expected at {arrival}; "
-                + $"{evse.Evse} stays reserved until {new[] { from, booking.Window.Until }.Min()}";
+            why = $"You cannot free {evse.Evse} yet. The driver has reported a delay, and is "
+                + $"expected by {Display.Zoned(arrival)}. "
+                + (from < booking.Window.Until
+                    ? $"Try again after {Display.Zoned(from)}."
+                    : "The driver can use or extend the reservation until it ends at "
+                        + $"{Display.Zoned(booking.Window.Until)}.");
             return false;
         }
 

@@ -107,8 +107,9 @@ internal static class EvseCommands
         Command command = new("free-evse", """
             End a reservation whose driver has not arrived.
 
-            The driver must be more than 15 minutes late. You pay no penalty, and the driver's eMSP
-            owes your tariff's no-show fee for the time until now.
+            The driver must be more than 15 minutes late, counted from the arrival that they have
+            reported, if any. You pay no penalty, and the driver's eMSP owes your tariff's no-show
+            fee for the time until now.
 
             Example: tomada company free-evse posto-1-1 --data aratu
             """)
