@@ -1,14 +1,14 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using Tomada.Primitives;
 
 namespace Tomada.Common;
 
 /// <summary>
 /// Formats rows of CSV (RFC 4180). Values use the invariant culture, and null is an empty field.
-/// Exports and statements are released formats, so the output must not change.
 /// </summary>
-public static class Csv
+public static partial class Csv
 {
     public const string LineEnd = "\r\n";
 
@@ -18,11 +18,25 @@ public static class Csv
     private const string FormulaStarts = "=+-@\t\r\n＝＋－＠";
 
     /// <summary>
-    /// Formats a row with its line end. Text that a spreadsheet would run as a formula gets a
-    /// leading apostrophe (OWASP, CSV injection). A number never does, so pass numbers as numbers.
-    /// <see cref="Money"/> is a number with the decimals of its currency.
+    /// Formats a row with its line end. Only <see cref="Text"/> is guarded, so pass numbers as
+    /// numbers. <see cref="Money"/> is a number with the decimals of its currency.
     /// </summary>
-    public static string Row(params ReadOnlySpan<object?> fields)
+    public static string Row(params ReadOnlySpan<object?> fields) => Join(fields, x => Text(x));
+
+    /// <summary>Formats a row of the log's export, which auditors compare byte for byte.</summary>
+    public static string LogRow(params ReadOnlySpan<object?> fields) =>
+        Join(fields, text => Quote(Guard(text), isQuoted: false));
+
+    /// <summary>
+    /// Formats text as one cell that is no formula (OWASP, CSV injection), even if commas,
+    /// semicolons and tabs all separate. A spreadsheet that splits only at a wrong separator does
+    /// not see the quotes, so a formula after such a character gets an apostrophe too.
+    /// </summary>
+    public static string Text(string text, char separator = ',', bool isQuoted = false) => Quote(
+        Guard(BeforeFormula().Replace(text, x => x.Value[0] == separator ? x.Value : $"{x}'")),
+        isQuoted || text.AsSpan().ContainsAny(';', '\t'));
+
+    private static string Join(ReadOnlySpan<object?> fields, Func<string, string> formatText)
     {
         StringBuilder row = new();
         for (int i = 0; i < fields.Length; i++)
@@ -30,18 +44,20 @@ public static class Csv
             object? field = fields[i] is Money money ? Display.Units(money) : fields[i];
             string text = Convert.ToString(field, CultureInfo.InvariantCulture) ?? "";
             bool isNumber = field is int or long or decimal;
-            row.Append(i == 0 ? "" : ",").Append(Quote(isNumber ? text : Guard(text)));
+            row.Append(i == 0 ? "" : ",").Append(isNumber ? text : formatText(text));
         }
 
         return row.Append(LineEnd).ToString();
     }
 
-    /// <summary>Puts an apostrophe before text that a spreadsheet would run as a formula.</summary>
-    public static string Guard(string text) =>
+    private static string Guard(string text) =>
         text.Length > 0 && FormulaStarts.Contains(text[0]) ? "'" + text : text;
 
-    /// <summary>Puts quotes around a field that needs them. It does not guard formulas.</summary>
-    public static string Quote(string text) => text.AsSpan().ContainsAny(",\"\r\n")
-        ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
-        : text;
+    private static string Quote(string text, bool isQuoted) =>
+        isQuoted || text.AsSpan().ContainsAny(",\"\r\n")
+            ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
+            : text;
+
+    [GeneratedRegex("""[,;\t\r\n](?=[ \t"]*[-=+@＝＋－＠])""")]
+    private static partial Regex BeforeFormula();
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using System.Text.RegularExpressions;
 using Tomada.Common;
 using Tomada.Primitives;
 
@@ -13,7 +12,7 @@ internal sealed record TypedText(string Text);
 /// Writes a table as CSV (RFC 4180). With a decimal comma, it writes what a spreadsheet expects in
 /// Brazil and most of Europe: semicolons, a byte order mark and plain times.
 /// </summary>
-internal sealed partial class CsvSheet(SheetForm form, Stream to) : SheetWriter
+internal sealed class CsvSheet(SheetForm form, Stream to) : SheetWriter
 {
     private const int BufferChars = 16 * 1_024;
 
@@ -50,24 +49,7 @@ internal sealed partial class CsvSheet(SheetForm form, Stream to) : SheetWriter
             time.ToDateTimeOffset().ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture),
         DateOnly day => day.ToString("O", CultureInfo.InvariantCulture),
         bool flag => flag ? "true" : "false",
-        TypedText typed => Text(typed.Text, hasDecimalComma, isQuoted: true),
-        _ => Text($"{cell}", hasDecimalComma, isQuoted: false),
+        _ => Csv.Text(
+            (cell as TypedText)?.Text ?? $"{cell}", hasDecimalComma ? ';' : ',', cell is TypedText),
     };
-
-    /// <summary>
-    /// Also guards formulas inside the text. A spreadsheet that splits at the wrong separator does
-    /// not see the field's quotes, and starts a cell after each such separator and line break.
-    /// </summary>
-    private static string Text(string text, bool hasDecimalComma, bool isQuoted)
-    {
-        char separator = hasDecimalComma ? ';' : ',';
-        string field = Csv.Quote(Csv.Guard(FormulaStart().Replace(
-            text, found => found.Value[0] == separator ? found.Value : $"{found.Value}'")));
-        return (isQuoted || field.Contains(separator)) && !field.StartsWith('"')
-            ? $"\"{field}\""
-            : field;
-    }
-
-    [GeneratedRegex("""[,;\r\n](?=[ \t"]*[-=+@＝＋－＠])""")]
-    private static partial Regex FormulaStart();
 }

@@ -47,7 +47,7 @@ internal sealed class TextExport : IExportFile
     private static void WriteCsv(IBufferWriter<byte> to, TransactionAnswer transaction)
     {
         ExportRow row = ExportRow.Of(transaction);
-        string line = Tomada.Common.Csv.Row(
+        string line = Tomada.Common.Csv.LogRow(
             row.Index, row.Height, row.Time, row.Id, row.Company, row.Kind, row.Lane, row.Number,
             row.ValidUntil, row.Outcome, row.Reason, row.Body, row.Effects);
         Encoding.UTF8.GetBytes(line, to);

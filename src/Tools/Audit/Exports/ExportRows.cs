@@ -49,7 +49,7 @@ internal static class ExportRows
     public static byte[] Csv(LogBlock block, int at)
     {
         TableRow row = Table(block, at);
-        string line = Common.Csv.Row(
+        string line = Common.Csv.LogRow(
             row.Index, row.Height, row.Time, row.Id, row.Company, row.Kind, row.Lane, row.Number,
             row.ValidUntil, row.Outcome, row.Reason, row.Body, row.Effects);
         return Encoding.UTF8.GetBytes(line[..^Common.Csv.LineEnd.Length]);

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Sheets;
 using Tomada.Node.Imports;
@@ -30,7 +29,10 @@ public sealed class WorkbookTests
                 .. Enumerable.Range(0, 20).Select(_ => random.GetItems(values, random.Next(4))),
             ];
             string csv = string.Join('\n', table.Select(row => string.Join(',', row.Select(
-                cell => Csv.Quote(Convert.ToString(cell, CultureInfo.InvariantCulture) ?? "")))));
+                cell => Convert.ToString(cell, CultureInfo.InvariantCulture) ?? "")
+                .Select(text => text.AsSpan().ContainsAny(",\"\r\n")
+                    ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
+                    : text))));
 
             Assert.Equal(Cells(Encoding.UTF8.GetBytes(csv)), Cells(Xlsx.Of(table)));
         }

@@ -1,5 +1,8 @@
+using System.Text.RegularExpressions;
+using CsCheck;
 using Tomada.Common;
 using Tomada.Primitives;
+using Tomada.Settlement.Spreadsheets;
 
 namespace Tomada.Node.Platform.Tests.Common;
 
@@ -34,4 +37,38 @@ public sealed class CsvTests
     [InlineData("", "")]
     public void A_guarded_field_is_quoted_and_never_a_formula(string text, string field) =>
         Assert.Equal($"1,{field}\r\n", Csv.Row(1, text));
+
+    [Fact]
+    public void Text_stays_in_its_cell_and_is_no_formula_with_any_separators() =>
+        Gen.Char["a1 ,;\t\r\n\"=+-@"].Array[0, 8].Select(each => new string(each)).Sample(text =>
+        {
+            (string Row, char Separator)[] files =
+            [
+                (Csv.Row(1, text, 2), ','),
+                (CsvSheet.Row(1, text, 2), ','),
+                ($"1;{Csv.Text(text, ';')};2\r\n", ';'),
+            ];
+            foreach ((string row, char own) in files)
+            {
+                foreach (string chosen in (string[])[",", ";", "\t", ",;", ",\t", ";\t", ",;\t"])
+                {
+                    string[] cells = Split(row, chosen);
+                    Assert.True(!chosen.Contains(own) || cells is ["1", _, "2"], row);
+                    Assert.All(cells, each => Assert.DoesNotMatch("^\"?[-=+@]", each));
+                }
+            }
+        });
+
+    [Fact]
+    public void The_export_of_the_log_keeps_its_bytes() =>
+        Assert.Equal("a; -b,\"{\"\"c\"\":\"\";=\"\"}\"\r\n", Csv.LogRow("a; -b", "{\"c\":\";=\"}"));
+
+    /// <summary>Like a spreadsheet, it sees a quote only at the start of a cell.</summary>
+    private static string[] Split(string row, string separators) =>
+    [
+        .. Regex.Matches(
+                row,
+                $"\\G((?:\"(?:[^\"]|\"\")*\")?[^{separators}\r\n]*)(?:\r\n|[{separators}\r\n])")
+            .Select(each => each.Groups[1].Value),
+    ];
 }

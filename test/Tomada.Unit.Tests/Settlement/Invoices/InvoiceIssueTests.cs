@@ -119,7 +119,7 @@ public sealed class InvoiceIssueTests : IDisposable
         using InvoicedCompany company = new("br-aaa", "BRL") { LocationName = "Posto;=1+1;" };
         company.Sell("br-bbb", 2_000, 17);
         InvoiceAnswer draft = Assert.Single((await company.ListAsync()).Items);
-        Assert.Contains(",Posto;'=1+1;,", await company.TextAsync(draft.Files.NotaFiscal));
+        Assert.Contains(",\"Posto;'=1+1;\",", await company.TextAsync(draft.Files.NotaFiscal));
     }
 
     [Theory]
