@@ -71,10 +71,11 @@ internal sealed class DriverBillEndpoints(DriverBills bills, LedgerClient ledger
     {
         BillMonth month = MonthOf(context);
         await BookAsync(month, s_restored.Flag(context), context.RequestAborted);
-        string draft =
-            MonthFiles.MarkDraft(context, Route, month, bills.Current, bills.IsClosed(month));
+        DriverBillsAnswer sums = await bills.SumAsync(month, context.RequestAborted);
+        string marks =
+            MonthFiles.Mark(context, Route, month, sums.Ended, sums.Exported, sums.Complete);
         await SheetDownload.SendAsync(
-            context, store.DataDirectory, $"{ledger.Self}-driver-bills-{month}{draft}",
+            context, store.DataDirectory, $"{ledger.Self}-driver-bills-{month}{marks}",
             BillCsv.Columns, bills.List(month).Select(BillCsv.Row).ToAsyncEnumerable());
     }
 }

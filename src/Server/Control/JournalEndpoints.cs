@@ -47,10 +47,6 @@ internal sealed class JournalEndpoints(
             context => self().SendFileAsync(context));
     }
 
-    private static bool IsComplete(SessionSources sources, BillMonth month) => sources.IsComplete
-        && !sources.MayLackSales(
-            month.Plus(-1).EndIn(sources.History.State), month.EndIn(sources.History.State));
-
     /// <summary>The journal reads up to the start of the next month, which must exist.</summary>
     private static BillMonth ParseMonth(string text) =>
         BillMonth.Parse(text) is { First.Year: < 9999 } month
@@ -62,15 +58,14 @@ internal sealed class JournalEndpoints(
 
     private async Task<JournalAnswer> SumAsync(HttpContext context)
     {
-        SessionSources sources = await histories.ReadAsync(records.In, context.RequestAborted);
-        BillMonth month = MonthOf(context);
-        return await _months.SumAsync(month, IsComplete(sources, month), context.RequestAborted);
+        await histories.ReadAsync(records.In, context.RequestAborted);
+        return await _months.SumAsync(MonthOf(context), context.RequestAborted);
     }
 
     private async Task<JournalLinesAnswer> ListAsync(HttpContext context)
     {
         SessionSources sources = await histories.ReadAsync(records.In, context.RequestAborted);
-        return await new JournalFeed(keeper, sources.LostBeforeMs)
+        return await new JournalFeed(keeper, sources)
                 .ReadAsync(s_after.Text(context) ?? "", context.RequestAborted)
             ?? throw ControlProblem.Unprocessable(
                 "The cursor in 'after' is mistyped, from before a restore, or from another node. "
@@ -92,23 +87,23 @@ internal sealed class JournalEndpoints(
         }
 
         return await _months.CloseAsync(month, ct)
-            ? await _months.SumAsync(month, IsComplete(sources, month), ct)
+            ? await _months.SumAsync(month, ct)
             : throw MonthFiles.NotEnded(month);
     }
 
     private async Task SendFileAsync(HttpContext context)
     {
         (BillMonth month, CancellationToken ct) = (MonthOf(context), context.RequestAborted);
-        string draft =
-            MonthFiles.MarkDraft(context, Route, month, _months.Current, _months.IsClosed(month));
-        SessionSources sources = await histories.ReadAsync(records.In, ct);
+        await histories.ReadAsync(records.In, ct);
         await keeper.CatchUpAsync(ct);
-        string gaps = IsComplete(sources, month) ? "" : "-incomplete";
+        JournalAnswer sums = await _months.SumAsync(month, ct);
+        string marks =
+            MonthFiles.Mark(context, Route, month, sums.Ended, sums.Closed, sums.Complete);
         JournalCsv csv = new(
             records.In(histories.Current), new(new InvoiceArchive(store.DataDirectory)),
             agreements.Credits);
         await SheetDownload.SendAsync(
-            context, store.DataDirectory, $"{ledger.Self}-journal-{month}{draft}{gaps}",
+            context, store.DataDirectory, $"{ledger.Self}-journal-{month}{marks}",
             JournalCsv.Columns,
             _months.ReadPages(month).SelectMany(x => x).SelectMany(csv.Rows).ToAsyncEnumerable());
     }

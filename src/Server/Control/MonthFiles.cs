@@ -40,14 +40,15 @@ internal static class MonthFiles
         $"O mês {month} ainda não terminou. Feche-o depois do último dia.");
 
     /// <summary>
-    /// Returns the mark of a draft in a file's name. Programs bill from a month that has ended, and
-    /// ignore the name, so they get such a draft only if they ask for one.
+    /// Returns the marks in a file's name. Programs bill from a month that has ended, and ignore
+    /// the name, so they get its draft only if they ask for one.
     /// </summary>
     /// <exception cref="ControlProblemException">The request expects a final file.</exception>
-    public static string MarkDraft(
-        HttpContext context, string route, BillMonth month, BillMonth current, bool isClosed)
+    public static string Mark(
+        HttpContext context, string route, BillMonth month, bool hasEnded, bool isClosed,
+        bool isComplete)
     {
-        if (!Draft.Flag(context) && !isClosed && month.First < current.First)
+        if (!Draft.Flag(context) && !isClosed && hasEnded)
         {
             throw new ControlProblemException(
                 StatusCodes.Status409Conflict,
@@ -57,6 +58,6 @@ internal static class MonthFiles
                 + "ou baixe um rascunho.");
         }
 
-        return isClosed ? "" : "-draft";
+        return (isClosed ? "" : "-draft") + (isComplete ? "" : "-incomplete");
     }
 }

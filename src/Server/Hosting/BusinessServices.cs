@@ -283,7 +283,7 @@ internal sealed class BusinessServices : IAsyncDisposable
             () => Records.In(ReadHistory()) with { Credits = () => Agreements.Credits },
             () => Agreements.Books);
         Keeper.AddWorkers(Tasks);
-        Bills = new DriverBills(Ledger, Keeper, Store.Gaps.LostBeforeMs);
+        Bills = new DriverBills(Ledger, Keeper);
         new LostMonth(Ledger, Store, Emsp, Bills).AddWorkers(Tasks);
     }
 }

@@ -56,7 +56,11 @@ public sealed class DriverBillTests : IAsyncDisposable
     private Bookkeeper Keeper =>
         new(_world.Ledger.Desk, _world.Service.Bills, () => Sources, () => []);
 
-    private DriverBills Bills => new(_world.Ledger.Desk, Keeper, null);
+    private DriverBills Bills => new(_world.Ledger.Desk, Keeper);
+
+    private DriverBills EmptyAt(long ms) => new(_world.Ledger.Desk, new Bookkeeper(
+        _world.Ledger.Desk, _world.Service.Bills, () => Sources with { LostBeforeMs = ms },
+        () => []));
 
     private SessionSources Sources => new(new(_world.Ledger.State, _index), Home)
     {
@@ -210,8 +214,6 @@ public sealed class DriverBillTests : IAsyncDisposable
         Assert.True(await restored.CloseAsync(s_november, Stop));
         Assert.True((await restored.SumAsync(s_november, Stop)).MayRepeat);
         Assert.True(Bills.MayRepeat(s_november));
-
-        DriverBills EmptyAt(long ms) => new(_world.Ledger.Desk, Keeper, ms);
     }
 
     [Fact]
@@ -220,7 +222,7 @@ public sealed class DriverBillTests : IAsyncDisposable
         await ChargeAsync("ana", 8);
         await FollowAsync();
         Pass(35 * s_day);
-        DriverBills restored = new(_world.Ledger.Desk, Keeper, _world.Now.UnixMs);
+        DriverBills restored = EmptyAt(_world.Now.UnixMs);
         Assert.True(restored.MayRepeat(s_november));
 
         await ExportAsync(s_november);

@@ -76,6 +76,10 @@ public sealed class DataLossTests : IAsyncDisposable
         await AssertBookedOnceAsync(kept);
         Assert.All(_sales.Except(kept), each => Assert.False(IsCompleteAround(each)));
         Assert.True(IsCompleteAround(_sales[^1]));
+        foreach (Sale lost in _sales.Except(kept))
+        {
+            await AssertEveryReaderWarnsAsync(lost);
+        }
 
         // An invoice that the lost node may have sent must not get further lines.
         Assert.All(
@@ -236,6 +240,18 @@ public sealed class DataLossTests : IAsyncDisposable
             (sales.Length, booked.Sum(), cents / 100),
             (each.Sessions, each.EnergyWh,
                 each.Billed.Concat(each.Receivable).Sum(x => x.Amount))));
+    }
+
+    private async Task AssertEveryReaderWarnsAsync(Sale lost)
+    {
+        Bookkeeper keeper = _world.KeeperOf(CpoId);
+        BillMonth month = BillMonth.Of(Node.Ledger.State(), lost.At);
+        Assert.False((await _world.MonthsOf(CpoId).SumAsync(month, Stop)).Complete);
+        Assert.False((await Node.Services.Bills.SumAsync(month, Stop)).Complete);
+        Assert.False((await new JournalFeed(keeper, keeper.Sources).ReadAsync("", Stop))!.Complete);
+        (_, Timestamp? lacksBefore) =
+            await JournalDashboard.ReadAsync(keeper, keeper.Sources, _world.Now, 90, Stop);
+        Assert.True(lacksBefore > lost.At);
     }
 
     private bool IsCompleteAround(Sale sale) => new SessionHistory(

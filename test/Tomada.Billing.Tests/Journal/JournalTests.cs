@@ -138,7 +138,7 @@ public sealed class JournalTests : IAsyncDisposable
         Assert.DoesNotContain(period.Number, _world.Network.Ledger.State.Periods.Keys);
 
         JournalMonths months = _world.MonthsOf(CpoId);
-        Assert.Equal(1_000, Cents((await months.SumAsync(months.Current, true, Stop)).Payments));
+        Assert.Equal(1_000, Cents((await months.SumAsync(months.Current, Stop)).Payments));
     }
 
     /// <summary>The rule: a month has the same lines, however late the node books them.</summary>
@@ -266,10 +266,11 @@ public sealed class JournalTests : IAsyncDisposable
     private async Task AssertFeedAsync()
     {
         Bookkeeper keeper = _world.KeeperOf(CpoId);
+        SessionSources sources = keeper.Sources;
         JournalLinesAnswer page;
         do
         {
-            page = (await new JournalFeed(keeper, null).ReadAsync(_cursor, Stop))!;
+            page = (await new JournalFeed(keeper, sources).ReadAsync(_cursor, Stop))!;
             _followed.AddRange(page.Lines);
             _cursor = page.After;
         }
@@ -280,8 +281,9 @@ public sealed class JournalTests : IAsyncDisposable
             _changes.Sum(each => Earned(each.Payer, each.ListCents)),
             Cents(_followed.Where(each => each.Account != "PAYMENTS").Select(each => each.Total)));
         Assert.NotEmpty(_cursor);
-        Assert.Null(await new JournalFeed(keeper, lostBeforeMs: 1).ReadAsync(_cursor, Stop));
-        Assert.Null(await new JournalFeed(keeper, null).ReadAsync($"1{_cursor}", Stop));
+        Assert.Null(await new JournalFeed(keeper, sources with { LostBeforeMs = 1 })
+            .ReadAsync(_cursor, Stop));
+        Assert.Null(await new JournalFeed(keeper, sources).ReadAsync($"1{_cursor}", Stop));
     }
 
     private async Task AssertTotalsAsync(SessionQuery query, List<Sold> sold)
@@ -312,9 +314,9 @@ public sealed class JournalTests : IAsyncDisposable
 
     private async Task AssertDashboardAsync()
     {
-        (OverviewDayAnswer[] days, bool isComplete) = await JournalDashboard.ReadAsync(
+        (OverviewDayAnswer[] days, Timestamp? lacksBefore) = await JournalDashboard.ReadAsync(
             _world.KeeperOf(CpoId), _world.SourcesOf(CpoId), _world.Now, 180, Stop);
-        Assert.True(isComplete);
+        Assert.Null(lacksBefore);
         Assert.All(days, each =>
         {
             DateOnly day = DateOnly.FromDateTime(each.Day.ToDateTimeOffset().UtcDateTime);
@@ -350,7 +352,7 @@ public sealed class JournalTests : IAsyncDisposable
 
     private async Task AssertBooksAsync(CompanyId company, BillMonth month, long[] cents)
     {
-        JournalAnswer sums = await _world.MonthsOf(company).SumAsync(month, true, Stop);
+        JournalAnswer sums = await _world.MonthsOf(company).SumAsync(month, Stop);
         Money[][] accounts = [sums.Drivers, sums.Partners, sums.Members, sums.Purchases];
         Assert.Equal(cents, accounts.Select(Cents));
         DriverBillsAnswer bills =

@@ -12,9 +12,11 @@ namespace Tomada.Api.Control;
 /// this node lacks. Each is booked in the month in which it gets a price.</param>
 /// <param name="MayRepeat">True if the node was restored in or after this month, so that the file
 /// can have lines that you have billed already.</param>
+/// <param name="Complete">False if the node has lost data of this month, so that sales may be
+/// missing.</param>
 public sealed record DriverBillsAnswer(
     string Month, string TimeZone, bool Ended, bool Exported, BillTotalAnswer[] Totals,
-    int Unpriced, bool MayRepeat);
+    int Unpriced, bool MayRepeat, bool Complete = true);
 
 /// <summary>Closes a month of the drivers' bills.</summary>
 /// <param name="Month">A month that has ended, such as 2026-12.</param>

@@ -141,8 +141,8 @@ public sealed record RenewOffersAnswer(int Renewed, int Remaining);
 /// `withoutStation` counts.</param>
 /// <param name="WithoutStation">The number of imported EVSEs that have no charging station yet, and
 /// no reservation.</param>
-/// <param name="CountedSince">Set if this node has not counted all blocks: the totals lack charges
-/// from before this time.</param>
+/// <param name="CountedSince">Set if this node has not counted all blocks, or has lost data: the
+/// totals may lack charges from before this time.</param>
 public sealed record OverviewAnswer(
     OverviewDayAnswer[] Days, int? UptimePermille, int Locations, EvseCountAnswer[] Statuses,
     int Reservations, int OffersExpiring, int OffersExpired, EvseProblemAnswer[] Problems,

@@ -23,7 +23,10 @@ public sealed record JournalAnswer(
 /// <param name="Lines">The lines after the request's cursor.</param>
 /// <param name="After">The cursor for the next request.</param>
 /// <param name="More">Whether to ask again at once.</param>
-public sealed record JournalLinesAnswer(JournalLineAnswer[] Lines, string After, bool More);
+/// <param name="Complete">False if the node lacks a part of the history or has lost data, so that
+/// lines may be missing.</param>
+public sealed record JournalLinesAnswer(
+    JournalLineAnswer[] Lines, string After, bool More, bool Complete = true);
 
 /// <summary>One change of a charge, a rebate or a payment.</summary>
 /// <param name="Id">The line's ID.</param>

@@ -42,6 +42,9 @@ internal sealed class Bookkeeper(
 
     public BillStore Store => store;
 
+    /// <summary>The newest records, which also show whether the journal may lack sales.</summary>
+    public SessionSources Sources => sources();
+
     public void AddWorkers(Supervisor tasks)
     {
         LedgerFollower follower = new(ledger, Take, Take);

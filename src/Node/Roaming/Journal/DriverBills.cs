@@ -8,7 +8,7 @@ namespace Tomada.Node.Roaming.Journal;
 
 /// <summary>Reads the journal's account of the company's own drivers by month. Thread-safe.
 /// </summary>
-internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper, long? lostBeforeMs)
+internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper)
 {
     private readonly BillStore _store = keeper.Store;
 
@@ -52,7 +52,7 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper, long?
         }
 
         LedgerState state = ledger.State();
-        return lostBeforeMs is { } lostMs
+        return keeper.Sources.LostBeforeMs is { } lostMs
             && state.MayPrecede(state.Genesis.Draft.Time, lostMs)
             && month.First <= BillMonth.Of(state, state.Clock.ToLedger(new(lostMs))).First
             && List(month).Any(each => state.MayPrecede(each.Item.StartedAt, lostMs));
@@ -93,6 +93,7 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper, long?
             .Count(each => BillMonth.Of(state, each.Since!.Value) == month);
         return new DriverBillsAnswer(
             $"{month}", BillMonth.ZoneOf(state), month.First < Current.First, IsClosed(month),
-            [.. sums.Values], unpriced, MayRepeat(month));
+            [.. sums.Values], unpriced, MayRepeat(month),
+            Complete: month.First > Current.First || !keeper.Sources.MayLackSales(month));
     }
 }

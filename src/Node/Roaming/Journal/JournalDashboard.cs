@@ -7,8 +7,8 @@ namespace Tomada.Node.Roaming.Journal;
 /// <summary>Reads the dashboard's days from the journal's sums.</summary>
 internal static class JournalDashboard
 {
-    /// <summary>Returns the last days, and whether the journal is complete.</summary>
-    public static async Task<(OverviewDayAnswer[] Days, bool IsComplete)> ReadAsync(
+    /// <summary>Returns the last days, and the time before which they may lack sales.</summary>
+    public static async Task<(OverviewDayAnswer[] Days, Timestamp? LacksBefore)> ReadAsync(
         Bookkeeper keeper, SessionSources records, Timestamp now, int count, CancellationToken ct)
     {
         JournalDays calendar = new(records.History.State);
@@ -22,7 +22,7 @@ internal static class JournalDashboard
             Array.ConvertAll(starts, ms => ms / JournalSum.SlotMs));
         return (
             keeper.Store.Read(rows => days.Zip(sessions, (x, y) => Read(rows, x, y)).ToArray()),
-            totals.IsComplete);
+            totals.IsComplete ? records.FindLoss(new(starts[0]), new(starts[^1])) : now);
     }
 
     /// <summary>What its own drivers pay at other CPOs is no revenue of the company's EVSEs.

@@ -7,10 +7,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Roaming.Journal;
 
 /// <summary>Reads the journal in the order of booking, for a program that follows it.</summary>
-/// <param name="keeper">The journal.</param>
-/// <param name="lostBeforeMs">Identifies the latest loss of data, after which lines are booked
-/// again under other numbers.</param>
-internal sealed class JournalFeed(Bookkeeper keeper, long? lostBeforeMs)
+internal sealed class JournalFeed(Bookkeeper keeper, SessionSources sources)
 {
     /// <summary>Returns null if this journal has not issued the cursor since its last restore.
     /// </summary>
@@ -30,7 +27,7 @@ internal sealed class JournalFeed(Bookkeeper keeper, long? lostBeforeMs)
             keeper.Store.Read(rows => rows.Journal.List(after, JournalLimits.PageSize));
         return new(
             [.. lines.Select(Describe)], lines is [.., var last] ? CursorOf(last) : cursor,
-            !isBooked || lines.Count == JournalLimits.PageSize);
+            !isBooked || lines.Count == JournalLimits.PageSize, sources.HasAll(null, null));
     }
 
     private static JournalLineAnswer Describe(JournalLine line)
@@ -45,7 +42,8 @@ internal sealed class JournalFeed(Bookkeeper keeper, long? lostBeforeMs)
 
     private string CursorOf(JournalLine line)
     {
-        string place = FormattableString.Invariant($"{lostBeforeMs} {line.Id}");
+        // After a loss of data, lines are booked again under other numbers.
+        string place = FormattableString.Invariant($"{sources.LostBeforeMs} {line.Id}");
         Digest check = Digest.Of(Encoding.UTF8.GetBytes(place));
         return FormattableString.Invariant($"{line.Number}-{check.ToShortString()}");
     }

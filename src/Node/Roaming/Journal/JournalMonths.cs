@@ -10,13 +10,14 @@ internal sealed class JournalMonths(HandlerLedger ledger, Bookkeeper keeper)
 {
     public BillMonth Current => BillMonth.Of(ledger.State(), ledger.Now());
 
-    public async Task<JournalAnswer> SumAsync(
-        BillMonth month, bool hasHistory, CancellationToken ct)
+    public async Task<JournalAnswer> SumAsync(BillMonth month, CancellationToken ct)
     {
         bool isBooked = await keeper.CatchUpAsync(ct, JournalLimits.PagesPerRequestMax);
+        bool isComplete = isBooked && keeper.Sources is { IsComplete: true } sources
+            && !sources.MayLackSales(month);
         return keeper.Store.Read(rows => new JournalAnswer(
             $"{month}", BillMonth.ZoneOf(ledger.State()), month.First < Current.First,
-            isBooked && hasHistory, Sum(rows, SumKind.Drivers), Sum(rows, SumKind.Partners),
+            isComplete, Sum(rows, SumKind.Drivers), Sum(rows, SumKind.Partners),
             Sum(rows, SumKind.Members), Sum(rows, SumKind.Purchases), Sum(rows, SumKind.Payments),
             month.First < rows.Journal.FirstOpenDay));
 

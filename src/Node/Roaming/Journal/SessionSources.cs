@@ -46,10 +46,18 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
     /// <summary>Whether the history reaches back to the first block.</summary>
     public bool IsComplete => History.Index.From(HistoryPart.Retired) <= 1;
 
-    /// <summary>Returns whether a loss of data may have taken sales from a range of ledger time.
-    /// </summary>
-    public bool MayLackSales(Timestamp? from, Timestamp? until) => Gaps.Any(
-        each => each.Affects(History.State, from?.UnixMs ?? 0, until?.UnixMs ?? long.MaxValue));
+    /// <summary>Returns the end of the last loss of data that may have taken sales from a range of
+    /// ledger time, or null if there is none.</summary>
+    public Timestamp? FindLoss(Timestamp? from, Timestamp? until) => Gaps
+        .Where(x => x.Affects(History.State, from?.UnixMs ?? 0, until?.UnixMs ?? long.MaxValue))
+        .Max(x => (Timestamp?)History.State.Clock.ToLedger(new(x.UntilMs)));
+
+    public bool MayLackSales(BillMonth month) =>
+        FindLoss(month.Plus(-1).EndIn(History.State), month.EndIn(History.State)) is not null;
+
+    /// <summary>Returns whether the node has every charge of a range of ledger time.</summary>
+    public bool HasAll(Timestamp? from, Timestamp? until) =>
+        IsComplete && FindLoss(from, until) is null;
 
     public DriverSession? FindSession(LegId leg) =>
         Known?.GetValueOrDefault(leg) ?? Emsp?.Find(leg);

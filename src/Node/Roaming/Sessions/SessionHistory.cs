@@ -64,7 +64,7 @@ internal sealed class SessionHistory(
                    orderby row.StartedAt descending
                    select describer.Price(row, charge),
             ],
-            sources.IsComplete && !sources.MayLackSales(query.From, query.Until),
+            sources.HasAll(query.From, query.Until),
             next.IsEnd ? null : next.ToString());
     }
 

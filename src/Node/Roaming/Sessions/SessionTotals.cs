@@ -41,7 +41,7 @@ internal static class SessionTotals
             Count(SumKind.Sessions), Count(SumKind.EnergyWh), Count(SumKind.Estimates),
             Count(SumKind.PlansMissing), Amounts(SumKind.Billed), Amounts(SumKind.Margin),
             Amounts(SumKind.Receivable), Amounts(SumKind.Payable),
-            sources.IsComplete && !sources.MayLackSales(query.From, query.Until));
+            sources.HasAll(query.From, query.Until));
 
         long Count(SumKind kind) => sums[kind].Sum(each => each.Value);
 

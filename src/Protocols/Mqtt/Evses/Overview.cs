@@ -21,9 +21,9 @@ internal sealed class Overview(
         UptimeAnswer? own = Array.Find(
             report.Read(history.Current, days).Companies, each => each.Company == ledger.Self);
         int? uptime = Permille(new(own?.OfferedMs ?? 0, own?.OutageMs ?? 0));
-        (OverviewDayAnswer[] sums, bool isComplete) = await JournalDashboard.ReadAsync(
+        (OverviewDayAnswer[] sums, Timestamp? lacksBefore) = await JournalDashboard.ReadAsync(
             keeper, records.In(history.Current), ledger.Now(), 2 * days, stop);
-        Timestamp? since = isComplete ? RevenueRows.CountedSince(history.Current) : ledger.Now();
+        Timestamp? since = new[] { lacksBefore, RevenueRows.CountedSince(history.Current) }.Max();
         return await monitor.ReadAsync(
             seen => Describe(seen, monitor.History, sums, uptime) with { CountedSince = since },
             stop);

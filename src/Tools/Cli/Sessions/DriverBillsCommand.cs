@@ -68,6 +68,12 @@ internal static class DriverBillsCommand
                 $"This is a draft. {bills.Month} is not closed, so it can get more lines.");
         }
 
+        if (!bills.Complete)
+        {
+            Console.Error.WriteLine(
+                "Sales may be missing, because this node lost data. See 'tomada restore status'.");
+        }
+
         if (bills.Unpriced > 0)
         {
             Console.Error.WriteLine(

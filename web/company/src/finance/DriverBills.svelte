@@ -28,7 +28,7 @@
 </script>
 
 <Loaded from={bills}>
-  {#snippet children({ month, timeZone, ended, exported, totals, unpriced, mayRepeat })}
+  {#snippet children({ month, timeZone, ended, exported, totals, unpriced, mayRepeat, complete })}
     <div class="card stack">
       <div class="fields spread">
         <MonthSelect {month} {timeZone} />
@@ -39,7 +39,7 @@
           href={fileOf(month, !exported, mayRepeat)}
           label={$t('export')}
           meaning="close.bills"
-          warning={mayRepeat && $t('restored')}
+          warning={mayRepeat ? $t('restored') : !complete && $t('journal.incomplete')}
           close={() => close(month, mayRepeat)}
         />
       </div>
@@ -52,6 +52,7 @@
         <p class="soft">{$t('none')}</p>
       {/each}
       {#if mayRepeat}<p class="note bad">{$t('restored')}</p>{/if}
+      {#if !complete}<p class="note">{$t('journal.incomplete')}</p>{/if}
       {#if !exported}<p class="note">{$t(ended ? 'notClosed' : 'draft')}</p>{/if}
       {#if unpriced > 0}
         <p class="note"><a href="#/sessions?range=90&direction=drivers">{$t('unpriced', { n: unpriced })}</a></p>
