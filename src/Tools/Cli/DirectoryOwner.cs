@@ -78,15 +78,20 @@ internal static class DirectoryOwner
                 : null;
     }
 
+    /// <summary>Only on Linux do users share the temporary folder.</summary>
+    public static bool IsThisUser(string path) =>
+        !OperatingSystem.IsLinux() || FindOwnerOfFirst(path)?.User == GetUser();
+
     /// <summary>A mounted directory can have another owner than the node's files.</summary>
-    private static (uint User, uint Group)? FindOwner(string directory)
+    private static (uint User, uint Group)? FindOwner(string directory) => FindOwnerOfFirst(
+        $"{directory}/node.db", $"{directory}/{NodeConfig.FileName}", $"{directory}/.");
+
+    private static (uint User, uint Group)? FindOwnerOfFirst(params string[] paths)
     {
         uint[] status = new uint[StatusWords];
         try
         {
-            return Read("node.db") || Read(NodeConfig.FileName) || Read(".")
-                ? (status[UserWord], status[GroupWord])
-                : null;
+            return paths.Any(Read) ? (status[UserWord], status[GroupWord]) : null;
         }
         catch (EntryPointNotFoundException)
         {
@@ -94,10 +99,14 @@ internal static class DirectoryOwner
             return null;
         }
 
-        bool Read(string name) => ReadStatus(
-            WorkingDirectory, Encoding.UTF8.GetBytes($"{Path.Combine(directory, name)}\0"),
-            NoFollow, UserAndGroup, status) == 0;
+        bool Read(string path) => ReadStatus(
+            WorkingDirectory, Encoding.UTF8.GetBytes($"{path}\0"), NoFollow, UserAndGroup,
+            status) == 0;
     }
+
+    [DllImport("libc", EntryPoint = "geteuid")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern uint GetUser();
 
     [DllImport("libc", EntryPoint = "statx")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

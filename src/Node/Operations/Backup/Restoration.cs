@@ -104,6 +104,25 @@ public sealed class Restoration : IDisposable
     internal static bool IsFree(string directory) =>
         !File.Exists(directory) && Contents(directory) is [];
 
+    /// <summary>Moves a directory's files to a new folder, and returns it if there were any.
+    /// </summary>
+    internal static string? MoveAside(string directory, IEnumerable<string> kept)
+    {
+        if (Contents(directory).Except(kept).ToArray() is not { Length: > 0 } earlier)
+        {
+            return null;
+        }
+
+        string folder = Path.Combine(
+            directory,
+            ReplacedName,
+            TimeProvider.System.GetUtcNow().ToString(
+                "yyyyMMdd'T'HHmmss.fff'Z'", CultureInfo.InvariantCulture));
+        PrivateFiles.CreateDirectory(folder);
+        Move(earlier.OrderBy(name => name != NodeConfig.FileName), directory, folder);
+        return folder;
+    }
+
     /// <summary>Moves the earlier files aside, and the unpacked ones into place.</summary>
     /// <exception cref="UserException">A file cannot be moved.</exception>
     public void Install()
@@ -119,17 +138,7 @@ public sealed class Restoration : IDisposable
 
             // The configuration leaves first and arrives last. No node starts without it, so an
             // interrupted restore never runs with a mix of old and new files.
-            if (Contents(_directory).Except(KeptRoads()).ToArray() is { Length: > 0 } earlier)
-            {
-                Replaced = Path.Combine(
-                    _directory,
-                    ReplacedName,
-                    TimeProvider.System.GetUtcNow().ToString(
-                        "yyyyMMdd'T'HHmmss.fff'Z'", CultureInfo.InvariantCulture));
-                PrivateFiles.CreateDirectory(Replaced);
-                Move(earlier.OrderBy(name => name != NodeConfig.FileName), _directory, Replaced);
-            }
-
+            Replaced = MoveAside(_directory, KeptRoads());
             PrivateFiles.Restrict(_directory);
             Move(
                 Contents(Staging).OrderBy(name => name == NodeConfig.FileName),
@@ -184,11 +193,14 @@ public sealed class Restoration : IDisposable
             $"Cannot restore into {directory}: {failure.Message} Check that it is writable and "
             + $"has free space. {next}");
 
+    /// <summary>A running set-up keeps its mark, but a restore replaces a killed one's.</summary>
     private static string[] Contents(string directory) => Directory.Exists(directory)
-        ? [.. Directory.GetFileSystemEntries(directory).Select(NameOf).Except(s_ignored)]
+        ? [.. from path in Directory.GetFileSystemEntries(directory)
+              let name = Path.GetFileName(path)
+              where !s_ignored.Contains(name)
+                  && !(name == UnfinishedSetup.FileName && DataLock.IsLocked(path))
+              select name]
         : [];
-
-    private static string NameOf(string path) => Path.GetFileName(path);
 
     private static void Move(IEnumerable<string> names, string from, string to)
     {

@@ -42,6 +42,9 @@ internal sealed class CopySurvey(
 
     private readonly List<(DataCopy Copy, KeyHolder Holder, (long, long) Order)> _backups = [];
 
+    // It keeps another recovery from deleting the folder as abandoned.
+    private DataLock? _scratchLock;
+
     public List<DataCopy> Copies { get; } = [];
 
     /// <summary>The newest backup of each other network that has the same names.</summary>
@@ -57,7 +60,16 @@ internal sealed class CopySurvey(
     /// <summary>The most current one that has the key of the standby link.</summary>
     public KeyHolder? Linked => Holders.Find(each => each.Key is not null);
 
-    public void Dispose() => PrivateFiles.DeleteDirectory(_scratch);
+    public void Dispose()
+    {
+        if (Directory.Exists(_scratch))
+        {
+            Array.ForEach(Directory.GetDirectories(_scratch), PrivateFiles.DeleteDirectory);
+        }
+
+        _scratchLock?.Dispose();
+        PrivateFiles.DeleteDirectory(_scratch);
+    }
 
     public void ReadBackups()
     {
@@ -244,6 +256,7 @@ internal sealed class CopySurvey(
         {
             using ArchiveReader reader = new(path, request.Passphrase, Report("Verifying"));
             PrivateFiles.CreateDirectory(_scratch);
+            _scratchLock ??= DataLock.Take(_scratch);
             reader.Extract(folder, Report("Reading"));
             KeyHolder holder = NodeConfig.TryLoad(folder, out NodeConfig? config, out string? why)
                 ? new(folder, config)

@@ -27,8 +27,8 @@ public sealed class DirectoryRecovery(
     private CopySurvey? _copies;
     private DataFacts? _facts;
 
-    /// <summary>Whether the plan has found another node of the company running.</summary>
-    internal bool IsOriginalRunning => _facts?.Original == Original.Running;
+    /// <summary>What the plan has found out about the company's other node.</summary>
+    internal Original? OtherNode => _facts?.Original;
 
     /// <summary>The most current settings that the plan has found.</summary>
     internal NodeConfig? Config => _copies?.Holders.FirstOrDefault()?.Config;

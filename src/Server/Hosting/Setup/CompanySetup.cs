@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Tomada.Common;
+using Tomada.Node.Backup;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Keys;
@@ -37,11 +38,12 @@ public static class CompanySetup
     private const string TrialKeysFolder = "setup.new";
 
     /// <summary>Returns whether a directory has nothing of a node or a follower.</summary>
-    public static bool IsNeeded(string directory) => !Directory.Exists(directory) || !(
-        File.Exists(Path.Combine(directory, NodeConfig.FileName))
-        || Directory.Exists(NodeKeys.FolderOf(directory))
-        || FollowerMark.WhyNotForCompany(directory) is not null
-        || Directory.EnumerateFiles(directory, "*.db").Any());
+    public static bool IsNeeded(string directory) =>
+        !Directory.Exists(directory) || UnfinishedSetup.IsIn(directory) || !(
+            File.Exists(Path.Combine(directory, NodeConfig.FileName))
+            || Directory.Exists(NodeKeys.FolderOf(directory))
+            || FollowerMark.WhyNotForCompany(directory) is not null
+            || Directory.EnumerateFiles(directory, "*.db").Any());
 
     /// <summary>Creates the company. After a failure, nothing is left.</summary>
     /// <exception cref="SetupRejectedException">The owner must correct a field.</exception>
@@ -57,41 +59,30 @@ public static class CompanySetup
             await UrlTest.RunAsync(url, WithEnvironment(config).Http.Listen, logger, stop);
         }
 
+        string directory = options.Directory;
+        using UnfinishedSetup setup = UnfinishedSetup.Begin(directory);
         if (invitation is not null)
         {
-            await TryInvitationAsync(options.Directory, config, invitation, wall, stop);
+            await TryInvitationAsync(directory, config, invitation, wall, stop);
         }
 
         string? backups = form.Backup ? SetupBackups.Prepare(form.BackupDirectory, options) : null;
-        string directory = options.Directory;
-        string[] before = Directory.GetFileSystemEntries(directory);
-        bool hasWritten = false;
-        try
+        options.Initialize(config);
+        using (NodeStore store = NodeHost.OpenStore(directory))
         {
-            options.Initialize(config);
-            hasWritten = true;
-            using (NodeStore store = NodeHost.OpenStore(directory))
-            {
-                invitation?.WriteTo(store);
-            }
+            invitation?.WriteTo(store);
+        }
 
-            SetupResponse response =
-                await InviteAsync(directory, config, administrator, wall, logger);
-            if (backups is null)
-            {
-                return response;
-            }
-
+        SetupResponse response = await InviteAsync(directory, config, administrator, wall, logger);
+        if (backups is not null)
+        {
             string passphrase = SetupBackups.CreatePassphrase();
             SetupBackups.Protect(directory, backups, passphrase, same => same);
-            return response with { BackupDirectory = backups, Passphrase = passphrase };
+            response = response with { BackupDirectory = backups, Passphrase = passphrase };
         }
-        catch (Exception failure) when (hasWritten || failure is not UserException)
-        {
-            // Initialize rejects before it writes, for example if another process was first.
-            RemoveAllBut(directory, before);
-            throw;
-        }
+
+        setup.Finish();
+        return response;
     }
 
     /// <summary>Returns the plan of a restore, and a sign-in code once it is performed.</summary>
@@ -99,23 +90,17 @@ public static class CompanySetup
         SetupForm form, SetupOptions options, TimeProvider wall, ILogger logger,
         CancellationToken stop)
     {
-        string[] before = Directory.GetFileSystemEntries(options.Directory);
-        bool isInstalled = false;
-        try
+        using UnfinishedSetup setup = UnfinishedSetup.Begin(options.Directory);
+        RestorePlan plan = await SetupBackups.RestoreAsync(form, options, wall, stop);
+        if (form.Until is null)
         {
-            RestorePlan plan = await SetupBackups.RestoreAsync(
-                form, options, wall, () => isInstalled = true, stop);
-            SetupResponse response = form.Until is null
-                ? new()
-                : await InviteAsync(options.Directory, options.Draft, null, wall, logger);
-            return response with { Restore = plan };
+            return new(Restore: plan);
         }
-        catch when (isInstalled)
-        {
-            // The node would otherwise start with the old server's addresses.
-            RemoveAllBut(options.Directory, before);
-            throw;
-        }
+
+        SetupResponse response =
+            await InviteAsync(options.Directory, options.Draft, null, wall, logger);
+        setup.Finish();
+        return response with { Restore = plan };
     }
 
     /// <summary>Applies the variables, which can move the node's listeners.</summary>
@@ -124,15 +109,6 @@ public static class CompanySetup
         EnvironmentSettings.ReadProcess())
         ? effective
         : throw UserException.Configuration($"A TOMADA_ variable is invalid: {why}");
-
-    private static void RemoveAllBut(string directory, string[] kept)
-    {
-        foreach (string path in Directory.GetFileSystemEntries(directory).Except(kept))
-        {
-            PrivateFiles.DeleteDirectory(path);
-            File.Delete(path);
-        }
-    }
 
     private static async Task<SetupResponse> InviteAsync(
         string directory, NodeConfig config, string? administrator, TimeProvider wall,

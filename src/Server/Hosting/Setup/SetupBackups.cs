@@ -4,6 +4,7 @@ using Tomada.Common;
 using Tomada.Node.Backup;
 using Tomada.Node.Configuration;
 using Tomada.Node.Hosting.DataRecovery;
+using Tomada.Node.Peers.Fencing;
 
 namespace Tomada.Node.Hosting.Setup;
 
@@ -51,8 +52,7 @@ internal static class SetupBackups
     /// <summary>Plans a restore, and performs it if the form confirms that plan's time.</summary>
     /// <exception cref="SetupRejectedException">Nothing was changed.</exception>
     public static async Task<RestorePlan> RestoreAsync(
-        SetupForm form, SetupOptions options, TimeProvider wall, Action installed,
-        CancellationToken stop)
+        SetupForm form, SetupOptions options, TimeProvider wall, CancellationToken stop)
     {
         string directory = ReadPath(form.BackupDirectory, options);
         string passphrase = form.Passphrase?.Trim() ?? "";
@@ -98,7 +98,6 @@ internal static class SetupBackups
         }
 
         shown = Describe(await recovery.PerformAsync(stop), recovery);
-        installed();
         Protect(options.Directory, directory, passphrase, config => MoveHere(config, options));
         return shown;
     }
@@ -118,7 +117,7 @@ internal static class SetupBackups
                 : new SetupRejectedException(Field, "damaged");
         }
 
-        if (recovery.IsOriginalRunning)
+        if (recovery.OtherNode == Original.Running)
         {
             throw new SetupRejectedException(Field, "running");
         }
@@ -135,7 +134,8 @@ internal static class SetupBackups
             recovery.Config!.Name,
             plan.Copies.First(each => each.Source == (step.Events ?? step.Backup)).Until,
             plan.Holds.Contains(RecoverPlan.Credentials),
-            [.. plan.Losses.Skip(1).Select(each => each.Source)]);
+            [.. plan.Losses.Skip(1).Select(each => each.Source)],
+            AsksAge: recovery.OtherNode != Original.Gone);
     }
 
     /// <summary>Applies the addresses of this server, which its proxy and the page use.</summary>

@@ -53,9 +53,11 @@ internal sealed record SetupForm(
 /// <param name="Suspends">Whether devices, cards and staff must be confirmed.</param>
 /// <param name="Unused">The copies that may have further changes, which are lost.</param>
 /// <param name="Choices">The copies to choose from.</param>
+/// <param name="AsksAge">Whether the owner must judge the copy's age, because no member responds.
+/// </param>
 internal sealed record RestorePlan(
     string? Name = null, DateTimeOffset? Until = null, bool Suspends = false,
-    string[]? Unused = null, RestoreChoice[]? Choices = null);
+    string[]? Unused = null, RestoreChoice[]? Choices = null, bool AsksAge = false);
 
 /// <summary>A copy, and the time of its newest change if that is known.</summary>
 internal sealed record RestoreChoice(string Source, DateTimeOffset? Until);

@@ -50,7 +50,8 @@ internal static class RestoreCommand
         Option<bool> review = new("--review")
         {
             Description = "Suspend devices, cards and staff even after a complete replay. Use it "
-                + "if the node ran longer than it shipped.",
+                + "if the node ran longer than it shipped. A ledger transaction from that time has "
+                + "the same effect.",
         };
         Option<bool> rehearse = new("--rehearse")
         {
@@ -75,6 +76,7 @@ internal static class RestoreCommand
 
     private static int Run(Request request, BackupProgress progress)
     {
+        AbandonedFolders.Delete(Path.GetTempPath());
         DirectoryInfo directory = request.Data ?? (request.Rehearse
             ? new(Path.Combine(Path.GetTempPath(), $"tomada-rehearsal-{Guid.NewGuid():N}"))
             : throw new UserException(ExitCodes.Usage, "Option '--data' is required."));

@@ -48,7 +48,7 @@ internal static class RestoreOutput
         string data = $"--data {ShellWord.Of(directory)}";
         WriteExtent(report);
         Console.WriteLine(report.Record.IsComplete
-            ? "If the old node ran after that time, restore again with --replace and --review."
+            ? "If you are the only member and ran longer, restore again with --replace --review."
             : OutOfDate);
         int stations = report.Holds.Count(each => each.Kind == HoldKind.Station);
         int cars = report.Holds.Count(each => each.Kind == HoldKind.Car);

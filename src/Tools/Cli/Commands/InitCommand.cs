@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
+using Tomada.Node.Backup;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
@@ -236,7 +237,8 @@ internal static class InitCommand
         command.SetAction(parsed =>
         {
             string directory = parsed.GetRequiredValue(s_data).FullName;
-            bool hasConfig = File.Exists(Path.Combine(directory, NodeConfig.FileName));
+            bool hasConfig = File.Exists(Path.Combine(directory, NodeConfig.FileName))
+                && !UnfinishedSetup.IsIn(directory);
             CompanyId company = parsed.GetRequiredValue(s_company);
             JoinInvitation? invitation = parsed.GetValue(s_join);
             string? code = parsed.GetValue(s_code);
@@ -260,12 +262,15 @@ internal static class InitCommand
                     RestrictedAudit = parsed.GetValue(s_restrictedAudit) ? true : null,
                 },
             };
+            Validate(config);
+            using UnfinishedSetup setup = UnfinishedSetup.Begin(directory);
             Init(directory, code is null, parsed.GetValue(s_hideCode), config);
             if (invitation is not null)
             {
                 Join(directory, config, invitation);
             }
 
+            setup.Finish();
             return PrintNextSteps(directory, config);
         });
         return command;
@@ -400,25 +405,9 @@ internal static class InitCommand
         return url is null ? config : config.AtPublicUrl(url);
     }
 
-    /// <summary>
-    /// Writes configuration and keys; an existing directory with either is left as it is.
-    /// </summary>
     private static void Init(string directory, bool printsCode, bool hidesCode, NodeConfig config)
     {
-        if (FollowerMark.WhyNotForCompany(directory) is { } follower)
-        {
-            throw UserException.Configuration(follower);
-        }
-
-        if (File.Exists(Path.Combine(directory, NodeConfig.FileName)) || NodeKeys.Exist(directory))
-        {
-            throw UserException.Configuration(
-                $"{directory} is already a data directory, so nothing was changed. Choose another "
-                + "--data, or edit its tomada.json.");
-        }
-
         Validate(config);
-        PrivateFiles.CreateDirectory(directory);
         (hidesCode ? config with { Network = HashedOf(config.Network) } : config).Save(directory);
         CreateKeys(directory, printsCode, config);
     }

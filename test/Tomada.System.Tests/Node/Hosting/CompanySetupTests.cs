@@ -285,6 +285,7 @@ public sealed class CompanySetupTests : IDisposable
             Initialize = config =>
             {
                 options.Initialize(config);
+                Assert.True(CompanySetup.IsNeeded(_data.Path), "A kill here needs a new set-up.");
                 if (++attempts == 1)
                 {
                     throw new IOException("No space left on device");

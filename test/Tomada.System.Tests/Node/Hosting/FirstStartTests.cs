@@ -1,6 +1,12 @@
+using Tomada.Cli.Backup;
 using Tomada.Common;
+using Tomada.Node.Backup;
+using Tomada.Node.Common;
+using Tomada.Node.Hosting;
+using Tomada.Node.Hosting.Setup;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Bootstrap;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Hosting;
@@ -36,6 +42,62 @@ public sealed class FirstStartTests
                     "--network", "n", "--interface", "none", .. more,
                 ],
                 Stop)).ExitCode;
+    }
+
+    [Fact]
+    public async Task An_init_that_was_killed_with_any_of_its_files_can_be_repeated()
+    {
+        using TempDirectory whole = new();
+        Assert.Equal(ExitCodes.Passed, await InitAsync(whole.Path));
+        string[] files =
+        [
+            .. Directory.GetFiles(whole.Path, "*", SearchOption.AllDirectories)
+                .Select(each => Path.GetRelativePath(whole.Path, each)).Order(),
+        ];
+        for (int count = 0; count <= files.Length; count++)
+        {
+            using TempDirectory data = new();
+            string notes = Path.Combine(data.Path, "notes.txt");
+            string mark = Path.Combine(data.Path, UnfinishedSetup.FileName);
+            File.WriteAllText(notes, "");
+            File.WriteAllText(mark, $"notes.txt/{UnfinishedSetup.FileName}");
+            new Random(count).Shuffle(files);
+            foreach (string name in files.Take(count))
+            {
+                PrivateFiles.CreateDirectory(Path.GetDirectoryName(Path.Combine(data.Path, name))!);
+                File.Copy(Path.Combine(whole.Path, name), Path.Combine(data.Path, name));
+            }
+
+            Assert.True(CompanySetup.IsNeeded(data.Path));
+            await Assert.ThrowsAsync<DataDirectoryException>(
+                () => NodeHost.RunAsync(data.Path, Stop));
+            Assert.Equal(ExitCodes.Passed, await InitAsync(data.Path));
+            Assert.False(CompanySetup.IsNeeded(data.Path));
+            Assert.All(files, each => Assert.True(File.Exists(Path.Combine(data.Path, each))));
+            Assert.True(NodeKeys.HaveDifferentIdentities(whole.Path, data.Path));
+            Assert.True(File.Exists(notes));
+        }
+
+        static async Task<int> InitAsync(string directory) => (await InProcessCommand.RunAsync(
+            [
+                "init", "--data", directory, "--company", "br-aaa", "--name", "A",
+                "--network", "n", "--interface", "none",
+            ],
+            Stop)).ExitCode;
+    }
+
+    [Fact]
+    public void Only_the_folders_of_killed_recoveries_are_deleted()
+    {
+        using TempDirectory temp = new();
+        string[] names = ["tomada-recover-1", "tomada-rehearsal-2", "tomada-recover-3", "other"];
+        string[] folders = Array.ConvertAll(names, each => Path.Combine(temp.Path, each));
+        Array.ForEach(folders, each => Directory.CreateDirectory(Path.Combine(each, "keys")));
+        using DataLock running = DataLock.Take(folders[2]);
+
+        AbandonedFolders.Delete(temp.Path);
+
+        Assert.Equal([false, false, true, true], folders.Select(Directory.Exists));
     }
 
     [Fact]

@@ -108,7 +108,7 @@
           )}
           <p class="note">{$t(isDirectory ? 'restore.noEvents' : 'restore.unused', { source: visible(source) })}</p>
         {/each}
-        {#if !plan.suspends}
+        {#if plan.asksAge && !plan.suspends}
           <Choice text={$t('restore.current')} hint={$t('restore.current.hint')}>
             <input type="radio" name="review" required value={false} bind:group={review} />
           </Choice>

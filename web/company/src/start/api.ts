@@ -44,6 +44,7 @@ export interface Plan {
   name: string | null;
   until: string | null;
   suspends: boolean;
+  asksAge: boolean;
   unused: string[] | null;
   choices: { source: string; until: string | null }[] | null;
 }

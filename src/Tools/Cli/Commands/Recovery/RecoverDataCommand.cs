@@ -187,6 +187,7 @@ internal sealed class RecoverDataCommand : Command
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
         RecoverRequest request = ReadRequest(parsed);
+        AbandonedFolders.Delete(request.TempDirectory!);
         bool isJson = parsed.GetValue(_json);
         using DirectoryRecovery recovery =
             new(request, BackupConsole.Progress(stop), TimeProvider.System);

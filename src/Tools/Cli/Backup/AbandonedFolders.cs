@@ -1,0 +1,30 @@
+using Tomada.Common;
+using Tomada.Node.Storage;
+
+namespace Tomada.Cli.Backup;
+
+/// <summary>The temporary folders of killed recoveries and rehearsals, which have private keys.
+/// </summary>
+internal static class AbandonedFolders
+{
+    private static readonly string[] s_patterns = ["tomada-recover-*", "tomada-rehearsal-*"];
+
+    public static void Delete(string parent)
+    {
+        try
+        {
+            // A command locks its folder before it unpacks anything, so check in the other order.
+            foreach (string folder in s_patterns
+                .SelectMany(each => Directory.GetDirectories(parent, each))
+                .Where(each => DirectoryOwner.IsThisUser(each)
+                    && Directory.GetDirectories(each) is not [] && !DataLock.IsHeld(each)))
+            {
+                PrivateFiles.DeleteDirectory(folder);
+            }
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            // The parent is missing, or another command is deleting the same folder.
+        }
+    }
+}
