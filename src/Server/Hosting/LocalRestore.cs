@@ -183,11 +183,15 @@ public static class LocalRestore
         List<Hold> holds = record.IsComplete || !HasCards(directory)
             ? [.. further]
             : [.. further, new(HoldKind.Cards)];
+
+        // Devices behind an external broker reconnect only if this number grows.
+        long last = MetaRows.Read(file, MetaRecord.DeviceEpochKey) is { } stored
+            ? long.Parse(stored, CultureInfo.InvariantCulture)
+            : 0;
+        byte[] epoch = Encoding.ASCII.GetBytes(
+            Math.Max(last, record.At.ToUnixTimeSeconds()).ToString(CultureInfo.InvariantCulture));
         return file.Write(db =>
         {
-            // Devices behind an external broker reconnect only if this number grows.
-            byte[] epoch = Encoding.ASCII.GetBytes(
-                record.At.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture));
             MetaRows.Write(db, new MetaRecord(MetaRecord.DeviceEpochKey, epoch));
             return RestoreHolds.Begin(
                 db, record, record.IsComplete ? holds : [.. holds, .. DevicesOf(db)], lacksJournal);

@@ -47,6 +47,13 @@ public static class NodeHost
         string dataDirectory, bool takesOver, TimeProvider clock, Action<IServiceProvider>? started,
         CancellationToken stop)
     {
+        if (UnfinishedSetup.IsIn(dataDirectory))
+        {
+            throw new DataDirectoryException(
+                $"The set-up of {dataDirectory} has not finished. Run 'tomada init' or 'tomada "
+                + "start' again.");
+        }
+
         if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? config, out string? why))
         {
             throw new DataDirectoryException(why);
@@ -100,6 +107,7 @@ public static class NodeHost
                 {
                     Port = port,
                     HasReplayFailed = settings.HasReplayFailed,
+                    IsCopyOld = settings.IsCopyOld,
                 };
             }
         }
@@ -161,6 +169,7 @@ public static class NodeHost
         .Add(LedgerFeature.Register)
         .AddFeature<ConsensusFeature>()
         .AddFeature<EditionFeature, DailyWork>()
+        .AddFeature<CopyAgeFeature>()
         .AddFeature<LedgerHealthFeature>()
         .Add(PublishingFeature.Register)
         .Add(PartnerFeature.Register)

@@ -23,6 +23,9 @@ internal sealed record NodeSettings(
     /// <inheritdoc cref="SnapshotFetch.HasReplayFailed"/>
     public bool HasReplayFailed { get; set; }
 
+    /// <summary>Whether the ledger has shown that the restored copy was not current.</summary>
+    public bool IsCopyOld { get; set; }
+
     /// <summary>Whether the directory of a pair had neither a role nor an instance file.</summary>
     public bool IsFirstOfPair { get; init; }
 

@@ -212,10 +212,13 @@ internal sealed class RecoverPlanner(DataFacts facts)
         }
 
         bool suspends = takesOnlyFiles || copy.Kind == CopyKind.Backup || losses is not [];
+
+        // The blocks of other members show the node how long its original ran.
+        bool mustJudge = !suspends && !_request.Review && facts.Original != Original.Gone;
         losses.Insert(0, new(
             copy.Source,
             $"Changes to {(takesOnlyFiles ? files : "the local data")} after {Time(copy.Until)}."
-            + (suspends || _request.Review ? "" : " If the node ran longer, add --review.")));
+            + (mustJudge ? " If the node ran longer, add --review." : "")));
         if (copy.Kind == CopyKind.Standby)
         {
             return Promote(copy.Source, losses, suspends);

@@ -40,6 +40,12 @@ internal sealed partial class DataCheckFeature(
             LogLost(logger, each.Name, each.Why);
         }
 
+        if (settings.IsCopyOld && store.Holds.Restore is { IsComplete: true } restore)
+        {
+            Record(store, restore with { IsComplete = false }, []);
+            LogOldCopy(logger, restore.DataAt);
+        }
+
         AddChecksums();
         health.Add(Check);
         tasks.Add(new Worker("database check", () =>
@@ -130,10 +136,16 @@ internal sealed partial class DataCheckFeature(
             RestoredNumbers.Skip(Path.Combine(store.DataDirectory, GatewayDatabase.Folder), now);
         }
 
-        LocalRestore.Record(
-            store.DataDirectory, store.Database, new(now, DataAt: now, IsComplete: false), holds,
-            lacksJournal: lost.Exists(each => each.Name == Databases.Drivers.FileName));
+        Record(store, new(now, DataAt: now, IsComplete: false), holds);
+    }
+
+    private static void Record(NodeStore store, RestoreRecord restore, List<Hold> holds)
+    {
+        // The record comes last, because it ends the search for an old copy.
         StaffRestore.Suspend(store.DataDirectory);
+        LocalRestore.Record(
+            store.DataDirectory, store.Database, restore, holds,
+            lacksJournal: holds.Contains(new(HoldKind.File, Databases.Drivers.FileName)));
         store.Holds.Reload();
         store.Gaps.Reload();
     }
@@ -194,6 +206,13 @@ internal sealed partial class DataCheckFeature(
         Message = "{File} {Why}. Payments, invoices and credentials are on hold, as after a "
             + "restore. Run 'tomada recover'.")]
     private static partial void LogLost(ILogger logger, string file, string why);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "The ledger shows that the old node ran after {Time:u}, the time of the restored "
+            + "copy. Sales may be missing, and credentials are on hold. Run 'tomada restore "
+            + "status'.")]
+    private static partial void LogOldCopy(ILogger logger, DateTimeOffset time);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

@@ -7,8 +7,10 @@ export const t = texts({
     'As alterações locais de {from} a {until} foram perdidas.',
   ],
   'gap.brief': [
-    'The node was restored with its data of {from}. About a second of changes may be lost.',
-    'O nó foi restaurado com os dados de {from}. Cerca de um segundo de alterações pode ter se perdido.',
+    'The node was restored on {until} with its data of {from}. About a second of changes may '
+    + 'be lost.',
+    'O nó foi restaurado em {until} com os dados de {from}. Cerca de um segundo de '
+    + 'alterações pode ter se perdido.',
   ],
   'gap.unknown': [
     'Local data from before {until} was lost.', 'Dados locais anteriores a {until} foram perdidos.',
