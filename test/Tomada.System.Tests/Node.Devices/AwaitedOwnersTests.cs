@@ -4,7 +4,6 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Trips;
-using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices.Tests;
@@ -38,7 +37,7 @@ public sealed class AwaitedOwnersTests : IDisposable
         WaitingRequest? asked = null;
         AwaitedOwners owners = new(_ledger.Desk, world.Broker, _ => asked);
         owners.On(new TripHeld(Propose(), default));
-        _wall.Advance(EmspLimits.OwnerAnswer);
+        _wall.Advance(Roaming.Emsp.EmspLimits.OwnerAnswer);
 
         // The node has just started, and the car has yet to ask again.
         owners.Work();

@@ -159,7 +159,7 @@ public sealed class RequestHandlerTests : IDisposable
         Ask(Desk(world), id);
         Assert.Equal(ReplyCode.Pending, (await SaidAsync(car)).Code);
 
-        _wall.Advance(LedgerClient.Validity);
+        _wall.Advance(LedgerClient.Validity + TimeSpan.FromSeconds(1));
         long height = _ledger.State.Height;
         RequestHandler next = Desk(world);
         Ask(next, id);
@@ -228,7 +228,9 @@ public sealed class RequestHandlerTests : IDisposable
     private async Task<Reply> FinalAsync(TestClient car)
     {
         Assert.Equal(ReplyCode.Pending, (await SaidAsync(car)).Code);
-        HandlerInput end = await _inputs.Reader.ReadAsync(TestContext.Current.CancellationToken);
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        HandlerInput end =
+            await _inputs.Reader.ReadAsync(stop).AsTask().WaitAsync(Eventually.Timeout, stop);
         Assert.IsType<HandlerInput.Run>(end).Work();
         return await SaidAsync(car);
     }

@@ -1,4 +1,3 @@
-using Tomada.DeviceApi;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices;

@@ -47,7 +47,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
 
     public BrokerWorker(
         ExternalBrokerOptions options, string clientId, string filter, Intake intake,
-        Action? onConnected, TimeProvider wall, ILogger logger)
+        TimeProvider wall, ILogger logger, Action? onConnected = null)
     {
         _options = options;
         _clientId = clientId;

@@ -38,8 +38,8 @@ public sealed class ExternalBroker : DeviceBroker
         _workers =
         [
             .. Enumerable.Range(1, options.Workers).Select(number => new BrokerWorker(
-                options, $"{idPrefix}-{number}", filter, intake, number == 1 ? AnnounceNode : null,
-                wall, logger)),
+                options, $"{idPrefix}-{number}", filter, intake, wall, logger,
+                number == 1 ? AnnounceNode : null)),
         ];
         registry.TokensReplace = true;
         registry.OnChanged = OnChanged;

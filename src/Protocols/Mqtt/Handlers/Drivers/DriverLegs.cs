@@ -1,6 +1,5 @@
 using Tomada.DeviceApi;
 using Tomada.Node.Devices;
-using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 

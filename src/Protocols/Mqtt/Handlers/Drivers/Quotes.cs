@@ -1,7 +1,6 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;

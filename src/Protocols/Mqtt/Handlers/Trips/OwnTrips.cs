@@ -7,7 +7,6 @@ using Tomada.Node.Devices;
 using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
-using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
 
