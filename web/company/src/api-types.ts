@@ -5262,6 +5262,11 @@ export interface components {
             unpriced: number;
             /** @description True if the node was restored in or after this month, so that the file can have lines that you have billed already. */
             mayRepeat: boolean;
+            /**
+             * @description False if the node has lost data of this month, so that sales may be missing.
+             * @default true
+             */
+            complete: boolean;
         };
         /** @description A driver who needs a sign-in link. */
         DriverLinkRequest: {
@@ -6103,6 +6108,11 @@ export interface components {
             after: string;
             /** @description Whether to ask again at once. */
             more: boolean;
+            /**
+             * @description False if the node lacks a part of the history or has lost data, so that lines may be missing.
+             * @default true
+             */
+            complete: boolean;
         };
         /** @description The eMSP accepts a CDR, so that its amount can be netted. */
         LedgerAcceptCdr: {
@@ -8411,7 +8421,7 @@ export interface components {
              * @description The number of imported EVSEs that have no charging station yet, and no reservation.
              */
             withoutStation: number;
-            /** @description Set if this node has not counted all blocks: the totals lack charges from before this time. */
+            /** @description Set if this node has not counted all blocks, or has lost data: the totals may lack charges from before this time. */
             countedSince: null | components["schemas"]["Time"];
         };
         /** @description One day in the time zone of the network's periods, or else in UTC. */
