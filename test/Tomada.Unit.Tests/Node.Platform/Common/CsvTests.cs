@@ -32,7 +32,7 @@ public sealed class CsvTests
     [InlineData("+1", "'+1")]
     [InlineData("-1", "'-1")]
     [InlineData("@x", "'@x")]
-    [InlineData("\tx", "'\tx")]
+    [InlineData("\tx", "\"'\tx\"")]
     [InlineData("=a,b", "\"'=a,b\"")]
     [InlineData("", "")]
     public void A_guarded_field_is_quoted_and_never_a_formula(string text, string field) =>
