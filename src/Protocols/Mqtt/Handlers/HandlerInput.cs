@@ -1,6 +1,5 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Chain;
 using Tomada.Node.Devices.Broker;
 
 namespace Tomada.Node.Handlers;
