@@ -273,21 +273,24 @@ internal sealed class ReservationService(
 
     /// <summary>Finds the reservations of trips by their secrets, and stores the new leg IDs.
     /// </summary>
-    private HashSet<long> Match(SqliteConnection db, Trip[] booked)
+    private HashSet<long> Match(SqliteConnection db, Trip[] booked) =>
+        [.. booked.SelectMany(trip => Match(db, trip.Id, trip.Legs.Select(leg => leg.Request)))];
+
+    private List<long> Match(SqliteConnection db, TripId trip, IEnumerable<LegRequest> legs)
     {
-        HashSet<long> numbers = [];
-        foreach ((Trip trip, Leg leg) in booked.SelectMany(x => x.Legs, (x, leg) => (x, leg)))
+        List<long> numbers = [];
+        foreach ((int index, LegRequest leg) in legs.Index())
         {
-            if (ReservationRows.FindBySecret(db, leg.Request.SecretHash) is not { } row)
+            if (ReservationRows.FindBySecret(db, leg.SecretHash) is not { } row)
             {
                 continue;
             }
 
             numbers.Add(row.Number);
             if (row.Value.Change is { Leg: null } change
-                && change.Terms.SecretHash == leg.Request.SecretHash)
+                && change.Terms.SecretHash == leg.SecretHash)
             {
-                LegId id = new(trip.Id, leg.Number);
+                LegId id = new(trip, index + 1);
                 Save(db, row, row.Value with { Change = change with { Leg = id } });
             }
         }
@@ -312,9 +315,18 @@ internal sealed class ReservationService(
         {
             try
             {
-                if (await SubmitAsync(job, stop) is { Outcome: not { IsApplied: true } } end)
+                Submission end = await SubmitAsync(job, stop);
+                TripId trip = new(end.Id.Digest);
+                if (end.Outcome is not { IsApplied: true })
                 {
                     await Database.WriteAsync(db => Reject(db, job, end));
+                }
+                else if (job is { IsNew: false, Transaction.Body: ProposeTrip proposal }
+                    && !context.Ledger.State().Trips.ContainsKey(trip))
+                {
+                    // The trip left the state while the node was down, so no block will show it.
+                    await Database.WriteAsync(db => Match(db, trip, proposal.Legs)
+                        .ForEach(number => Change(db, number, value => value)));
                 }
             }
             finally

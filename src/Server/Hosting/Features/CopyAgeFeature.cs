@@ -39,9 +39,11 @@ internal sealed class CopyAgeFeature(
         Transaction own, Timestamp blockTime, LedgerState state, RestoreRecord restore)
     {
         long validityMs = (long)LedgerClient.Validity.TotalMilliseconds * state.Clock.Factor;
-        Timestamp signed = new(Math.Min(blockTime.UnixMs, own.ValidUntil.UnixMs - validityMs));
-        return signed > ToLedger(state, restore.DataAt + ShippingLimits.LagMax)
-            && signed < ToLedger(state, restore.At);
+        Timestamp signed = new(own.ValidUntil.UnixMs - validityMs);
+        Timestamp copied = ToLedger(state, restore.DataAt + ShippingLimits.LagMax);
+
+        // Only this node's own clock tells its transactions from those of the old node.
+        return signed > copied && blockTime > copied && signed < ToLedger(state, restore.At);
     }
 
     private static Timestamp ToLedger(LedgerState state, DateTimeOffset wall) =>

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Tomada.Common;
 using Tomada.Node.Storage;
 
@@ -5,17 +6,15 @@ namespace Tomada.Cli.Backup;
 
 /// <summary>The temporary folders of killed recoveries and rehearsals, which have private keys.
 /// </summary>
-internal static class AbandonedFolders
+internal static partial class AbandonedFolders
 {
-    private static readonly string[] s_patterns = ["tomada-recover-*", "tomada-rehearsal-*"];
-
     public static void Delete(string parent)
     {
         try
         {
             // A command locks its folder before it unpacks anything, so check in the other order.
-            foreach (string folder in s_patterns
-                .SelectMany(each => Directory.GetDirectories(parent, each))
+            foreach (string folder in Directory.GetDirectories(parent)
+                .Where(each => GeneratedName().IsMatch(Path.GetFileName(each)))
                 .Where(each => DirectoryOwner.IsThisUser(each)
                     && Directory.GetDirectories(each) is not [] && !DataLock.IsHeld(each)))
             {
@@ -27,4 +26,7 @@ internal static class AbandonedFolders
             // The parent is missing, or another command is deleting the same folder.
         }
     }
+
+    [GeneratedRegex("^tomada-(recover|rehearsal)-[0-9a-f]{32}$")]
+    private static partial Regex GeneratedName();
 }

@@ -274,6 +274,32 @@ public class BookingTests
     }
 
     [Fact]
+    public async Task A_booking_whose_trip_left_the_state_during_an_outage_does_not_stay_pending()
+    {
+        await using BookingNode node = await StartAsync();
+        TaskCompletionSource sent = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        node.Ledger.Delay =
+            _ => sent.TrySetResult() ? new TaskCompletionSource().Task : Task.CompletedTask;
+        _ = node.CallAsync("bookings", Request("b1", 1, 60, 90));
+        await sent.Task.WaitAsync(Eventually.Timeout, OcpiWorld.Stop);
+        ReservationRow row = node.Context.Database.Read(db => ReservationRows.Find(db, 1))!;
+
+        await node.RestartAsync(() =>
+        {
+            TripId trip = new(node.Ledger.Submit(row.Value.Transaction!).Id.Digest);
+            for (int day = 0; day < 20 && node.Ledger.State.Trips.ContainsKey(trip); day++)
+            {
+                node.Clock.Advance(TimeSpan.FromDays(1));
+                node.Ledger.Submit(new CancelTrip(new TripId(Digest.Zero)));
+            }
+
+            Assert.DoesNotContain(trip, node.Ledger.State.Trips.Keys);
+        });
+
+        await node.WaitAsync(each => StatusesOf(each) != "PENDING PENDING");
+    }
+
+    [Fact]
     public async Task A_booking_in_a_missing_batch_gets_its_end_when_the_batch_arrives()
     {
         await using BookingNode node =

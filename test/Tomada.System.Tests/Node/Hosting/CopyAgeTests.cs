@@ -33,6 +33,11 @@ public sealed class CopyAgeTests
                 CopyAgeFeature.ProvesOld(
                     own, signed.Plus(TimeSpan.FromSeconds(wait)), state,
                     new(copyAt.AddSeconds(down), copyAt, IsComplete: true)));
+
+            // The leader's clock is behind that of the new node, which signed after its restore.
+            Assert.False(after >= down && CopyAgeFeature.ProvesOld(
+                own, signed.Plus(TimeSpan.FromSeconds(-wait)), state,
+                new(copyAt.AddSeconds(down), copyAt, IsComplete: true)));
         });
     }
 

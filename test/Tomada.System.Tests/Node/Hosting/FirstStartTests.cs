@@ -90,14 +90,18 @@ public sealed class FirstStartTests
     public void Only_the_folders_of_killed_recoveries_are_deleted()
     {
         using TempDirectory temp = new();
-        string[] names = ["tomada-recover-1", "tomada-rehearsal-2", "tomada-recover-3", "other"];
+        string[] names =
+        [
+            $"tomada-recover-{1:x32}", $"tomada-rehearsal-{2:x32}", $"tomada-recover-{3:x32}",
+            "other", "tomada-recover-files",
+        ];
         string[] folders = Array.ConvertAll(names, each => Path.Combine(temp.Path, each));
         Array.ForEach(folders, each => Directory.CreateDirectory(Path.Combine(each, "keys")));
         using DataLock running = DataLock.Take(folders[2]);
 
         AbandonedFolders.Delete(temp.Path);
 
-        Assert.Equal([false, false, true, true], folders.Select(Directory.Exists));
+        Assert.Equal([false, false, true, true, true], folders.Select(Directory.Exists));
     }
 
     [Fact]

@@ -239,6 +239,10 @@ internal sealed class TripHandler(
             Settle(trip);
             _refusals.Remove(trip.Id);
         }
+
+        // A resumed request can find a trip that left in a block before this one.
+        _waiting.Where(each => !own.State.Trips.ContainsKey(each.Key)).ToList()
+            .ForEach(each => FinishIfLeft(each.Value, each.Key));
     }
 
     /// <summary>Settles the trips that were decided in blocks that the handlers skipped.</summary>
