@@ -399,7 +399,7 @@ public sealed class EventFeedTests : IAsyncDisposable
     public void Each_migration_of_the_main_database_was_checked_against_an_older_active_node() =>
         Assert.Equal(
             [
-                "agreements 1", "core 3", "cpo 11", "devices 6", "disputes 1", "driver-app 1",
+                "agreements 1", "core 3", "cpo 12", "devices 6", "disputes 1", "driver-app 1",
                 "evidence 1", "heads 1", "offers 1", "partners 1", "restore 4", "signed-values 1",
             ],
             _store.Read(db => db.Select(
