@@ -191,6 +191,7 @@ accountTest('staff sign in by passkey and OpenID Connect, and each change has a 
   await closeMonths(page, () => site.run('staff', 'set-roles', ana, '--role', 'admin', '--role', 'money'));
 
   // The browser reports each 401, and each request while the node restarts.
-  const expected = /401 \(Unauthorized\)|422 \(Unproc|503 \(Service|net::ERR_(CONNECTION|EMPTY)/;
+  const expected =
+    /401 \(Unauthorized\)|422 \(Unproc|503 \(Service|net::ERR_(CONNECTION|EMPTY|SOCKET_NOT_CONNECTED)/;
   expect(complaints.splice(0).filter((each) => !expected.test(each))).toEqual([]);
 });
