@@ -15,6 +15,7 @@ const hasRead = async (page: Page) => {
 for (const view of [
   '', 'stations', 'blocks', 'transactions', 'trips', 'companies', 'consensus', 'settlements', 'evidence',
   'search?q=aratu', 'waiting', 'numbers', 'blocks/1', 'settlements/1', 'ledger', 'prices', 'bills',
+  'genesis',
 ]) {
   test(`page ${view || 'overview'}`, async ({ page, companies }) => {
     await looksWell(page, `${companies[0].address}/#/${view}`, hasRead);
@@ -49,6 +50,19 @@ for (const [view, list] of [
     await looksWell(page, `${address}/#/${view}/${id}`, isProven);
   });
 }
+
+test('the first block leads to the genesis, which every founder signed', async ({ page, companies }) => {
+  await page.goto(`${companies[0].address}/#/blocks/1`);
+  await expect(page.getByText('this node’s certificate of the block')).toBeVisible();
+  await page.getByRole('link', { name: 'Genesis block' }).click();
+  await expect(page.getByRole('list', { name: 'Founders' }).getByRole('listitem'))
+    .toHaveText(companies.map(({ name }) => new RegExp(`${name}\\s*Signature\\s*[\\w+/]{64}`)));
+});
+
+test('an invalid address is explained in the reader’s language', async ({ page, companies }) => {
+  await page.goto(`${companies[0].address}/?lang=pt#/trips/zz`);
+  await expect(page.getByRole('alert')).toContainText('Este endereço tem um ID ou filtro inválido.');
+});
 
 test('page of evidence', async ({ page, companies: [{ address }] }) => {
   // This network has no misconduct, so the evidence comes from the published vectors.

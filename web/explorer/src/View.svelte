@@ -24,6 +24,7 @@
   const onDemand = {
     consensus: ['consensus.title', () => import('./views/Consensus.svelte')],
     evidences: ['nav.evidence', () => import('./views/Evidences.svelte'), 'evidence.intro'],
+    genesis: ['block.genesis', () => import('./views/Genesis.svelte')],
     governance: ['nav.governance', () => import('./views/Governance.svelte')],
     numbers: ['nav.numbers', () => import('./views/Numbers.svelte')],
     prices: ['nav.prices', () => import('./views/Prices.svelte')],

@@ -79,6 +79,11 @@ export class Api {
     return this.get(address(['consensus']), readConsensus, signal);
   }
 
+  /** The view brings the reader, to keep it out of the first load. */
+  genesis<T>(read: Read<T>, signal?: AbortSignal) {
+    return this.get(address(['network', 'genesis']), read, signal);
+  }
+
   companies(signal?: AbortSignal) {
     return this.get(address(['companies']), readPage(readCompany), signal);
   }

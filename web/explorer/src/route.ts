@@ -10,6 +10,7 @@ export type Route =
   | { view: 'bills' }
   | { view: 'disputes' }
   | { view: 'blocks' }
+  | { view: 'genesis' }
   | { view: 'block'; height: string }
   | { view: 'transactions'; kind: string; outcome: string; company: string }
   | { view: 'transaction'; id: string }
@@ -68,6 +69,7 @@ export function routeOf({ parts, query }: Address): Route {
     case 'settlements':
       return one === undefined ? { view } : { view: 'settlement', period: one };
     case 'ledger':
+    case 'genesis':
     case 'sign-in':
     case 'prices':
     case 'disputes':

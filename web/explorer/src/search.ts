@@ -1,23 +1,29 @@
 // One field for everything on the ledger: what a text may mean is asked of the node, all at once.
 import { isOwnedId } from '../../shared/map/locationQuery';
 import { ApiError, type Api, type Page } from './api';
-import { short } from '../../shared/format';
+import { isDigest, short, time } from '../../shared/format';
 import { link } from '../../shared/router';
 import { fold } from '../../shared/table';
 import type { Key } from './i18n/translate';
 import { Limits } from './limits';
 import { haveManyLocations } from './locations';
+import { readDays, type Day } from './searchDates';
+import type { Reader } from './sentences/telling';
 
 export interface Hit {
   kind: Key;
   title: string;
   href: string;
+  /** The date that the text was read as. Such a hit is shown, and never opened at once. */
+  date?: string;
 }
+
+type Locale = Pick<Reader, 'language' | 'zone'>;
 
 export type Node = Pick<
   Api,
   'block' | 'blocks' | 'companies' | 'locations' | 'settlement' | 'transaction' | 'transactions'
-  | 'trip' | 'trips' | 'cdr' | 'network' | 'settlements'
+  | 'trip' | 'trips' | 'cdr' | 'cdrs' | 'network' | 'settlements'
 >;
 
 /** Returns null for a record that is missing or pruned, or an invalid id. Other errors throw. */
@@ -51,6 +57,8 @@ const tripHit = (id: string): Hit =>
   ({ kind: 'trip.title', title: short(id, 12), href: link(['trips', id]) });
 const transactionHit = (id: string): Hit =>
   ({ kind: 'transaction.title', title: short(id, 12), href: link(['transactions', id]) });
+const cdrHit = (id: string): Hit =>
+  ({ kind: 'bill.title', title: id.replace(/^\w+/, (start) => short(start, 12)), href: link(['bills', id]) });
 const blockHit = (height: number): Hit =>
   ({ kind: 'search.block', title: String(height), href: link(['blocks', height]) });
 const periodHit = (period: string): Hit =>
@@ -63,43 +71,40 @@ async function byReference([, id = '', period = '', number]: string[], node: Nod
   return exists && network.id.startsWith(id) ? [periodHit(period)] : [];
 }
 
-const dayMs = 86_400_000;
-
-/** Returns the start of a day in UTC, written as 2026-11-23 or 23/11/2026, or null. */
-function dayOf(text: string): number | null {
-  const iso = text.replace(/^(\d\d)\/(\d\d)\/(\d{4})$/, '$3-$2-$1');
-  const startMs = /^\d{4}-\d\d-\d\d$/.test(iso) ? Date.parse(iso) : NaN;
-  return !Number.isNaN(startMs) && new Date(startMs).toISOString().startsWith(iso) ? startMs : null;
-}
-
 /** Finds a day's first block by bisection, because block times never decrease. */
-async function firstBlock(startMs: number, node: Node): Promise<Hit[]> {
+async function firstBlock({ fromMs, untilMs }: Day, node: Node): Promise<Hit[]> {
   let [low, high] = [1, (await node.network()).height + 1];
   let foundMs = Infinity;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     const block = await there(node.block(String(middle)));
-    if (block !== null && Date.parse(block.time) >= startMs) {
+    if (block !== null && Date.parse(block.time) >= fromMs) {
       [high, foundMs] = [middle, Date.parse(block.time)];
     } else {
       low = middle + 1;
     }
   }
-  return foundMs < startMs + dayMs ? [{ ...blockHit(high), kind: 'search.firstBlock' }] : [];
+  return foundMs < untilMs ? [{ ...blockHit(high), kind: 'search.firstBlock' }] : [];
 }
 
-async function byDay(startMs: number, node: Node): Promise<Hit[]> {
+async function byDay(day: Day, node: Node, { language, zone }: Locale): Promise<Hit[]> {
   const [blocks, periods] = await Promise.all([
-    firstBlock(startMs, node),
+    firstBlock(day, node),
     newest((query) => node.settlements(query), ({ from, until }) =>
-      Date.parse(from ?? '') < startMs + dayMs && (until === null || Date.parse(until) > startMs)),
+      Date.parse(from ?? '') < day.untilMs && (until === null || Date.parse(until) > day.fromMs)),
   ]);
-  return [...blocks, ...periods.map(({ period }) => periodHit(period))];
+  const date = time(new Date(day.fromMs).toISOString(), day.hasTime ? 'full' : 'day', language, zone);
+  return [...blocks, ...periods.map(({ period }) => periodHit(period))].map((hit) => ({ ...hit, date }));
 }
 
-async function byNumber(digits: string, node: Node): Promise<Hit[]> {
+/** A number, alone or after the name of what it counts, with or without thousands separators. */
+const numbered =
+  /^(?:(block|bloco) |(settlement|period|liquidacao|periodo) )?#?(\d{1,15}|\d{1,3}(?:[.,]\d{3}){1,4})$/;
+
+async function byNumber([, isBlock, isPeriod, number = '']: string[], node: Node): Promise<Hit[]> {
+  const digits = number.replace(/[.,]/g, '');
   const [block, period] = await Promise.all([
-    there(node.block(digits)), there(node.settlement(digits)),
+    isPeriod ? null : there(node.block(digits)), isBlock ? null : there(node.settlement(digits)),
   ]);
   return [
     ...(block ? [blockHit(block.height)] : []),
@@ -108,31 +113,45 @@ async function byNumber(digits: string, node: Node): Promise<Hit[]> {
 }
 
 /**
- * Finds a trip, else a transaction, else an ad hoc CDR. A trip has the id of the transaction that
- * proposed it. An ad hoc CDR has no trip, and its attempt is 1 unless the text names another.
+ * Finds a trip, else a transaction, else an ad hoc CDR, else a block. A trip has the id of the
+ * transaction that proposed it.
  */
-async function byId(id: string, attempt: string, node: Node): Promise<Hit[]> {
-  const session = `${id}/1/${attempt}`;
+async function byId(id: string, node: Node): Promise<Hit[]> {
   const [trip, transaction, cdr] = await Promise.all([
-    there(node.trip(id)), there(node.transaction(id)), there(node.cdr(session)),
+    there(node.trip(id)), there(node.transaction(id)), there(node.cdr(`${id}/1/1`)),
   ]);
   if (trip || transaction) {
     return [trip ? tripHit(id) : transactionHit(id)];
   }
-  return cdr ? [{ kind: 'search.cdr', title: short(id, 12), href: link(['bills', session]) }] : [];
+  return cdr ? [cdrHit(`${id}/1/1`)] : byStart(id, node);
+}
+
+/** Finds a session's CDR. A session that has none yet is on its trip's page. */
+async function bySession(start: string, numbers: string, node: Node): Promise<Hit[]> {
+  const isWhole = isDigest(start);
+  const ids = isWhole
+    ? (await there(node.cdr(start + numbers)) ? [start + numbers] : [])
+    : (await newest((query) => node.cdrs(query), ({ id }) => id.startsWith(start) && id.endsWith(numbers)))
+      .map(({ id }) => id);
+  if (ids.length > 0) {
+    return [...new Set(ids)].map(cdrHit);
+  }
+  return (await (isWhole ? byId : byStart)(start, node)).filter(({ kind }) => kind === 'trip.title');
 }
 
 /** Ids and digests by their start: only the newest are looked through. */
 async function byStart(start: string, node: Node): Promise<Hit[]> {
-  const [trips, transactions, blocks] = await Promise.all([
+  const [trips, transactions, cdrs, blocks] = await Promise.all([
     newest((query) => node.trips(query), ({ id }) => id.startsWith(start)),
     newest((query) => node.transactions(query), ({ id }) => id.startsWith(start)),
+    newest((query) => node.cdrs(query), ({ id, voucher }) => voucher !== null && id.startsWith(start)),
     newest((query) => node.blocks(query), ({ digest }) => digest.startsWith(start)),
   ]);
   const known = new Set(trips.map(({ id }) => id));
   return [
     ...trips.map(({ id }) => tripHit(id)),
     ...transactions.filter(({ id }) => !known.has(id)).map(({ id }) => transactionHit(id)),
+    ...[...new Set(cdrs.map(({ id }) => id))].map(cdrHit),
     ...blocks.map(({ height }) => blockHit(height)),
   ];
 }
@@ -158,34 +177,31 @@ async function byName(text: string, node: Node): Promise<Hit[]> {
   ];
 }
 
-export async function search(input: string, node: Node): Promise<Hit[]> {
-  const text = input.trim().slice(0, Limits.searchTextMax);
+/** An ID or its start ends the text, as in "stop 2 of trip 407dad" or "session 407dad/2/1". */
+const endingId = /(?:^|\s)([0-9a-f]{6,64})(?:…|\.*)(\/\d+\/\d+|\/\d+)?\.?$/;
+
+export async function search(
+  input: string, node: Node, locale: Locale, thisYear: number,
+): Promise<Hit[]> {
+  const typed = input.trim().slice(0, Limits.searchTextMax);
+  const text = fold(typed).replace(/\s+/g, ' ');
   if (text === '') {
     return [];
   }
-  const reference = /tomada-([0-9a-f]{8})-(\d+)-(\d+)/.exec(text.toLowerCase());
+  const reference = /tomada-([0-9a-f]{8})-(\d+)-(\d+)/.exec(text);
   if (reference !== null) {
     return byReference(reference, node);
   }
-  const day = dayOf(text);
-  if (day !== null) {
-    return byDay(day, node);
+  const days = readDays(text, locale, thisYear) ?? [];
+  const asked = [byName(typed, node), ...days.map((day) => byDay(day, node, locale))];
+  const number = numbered.exec(text);
+  if (number !== null) {
+    asked.push(byNumber(number, node));
   }
-  // "stop 2 of trip 407dad" and "block 1,234" end with what is meant; so do a leg and a session
-  // begin with their trip.
-  const last = (text.toLowerCase().split(/\s+/).at(-1) ?? '').replace(/\/\d+(\/\d+)?$/, '');
-  const digits = /^\d[\d.,]*$/.test(last) ? last.replace(/[.,]/g, '') : null;
-  const asked = [byName(text, node)];
-  if (digits !== null && digits.length <= 15) {
-    asked.push(byNumber(digits, node));
-  }
-  if (/^[0-9a-f]{64}$/.test(last)) {
-    const attempt = /\/1\/(\d)$/.exec(text)?.[1] ?? '1';
-    asked.push(
-      byId(last, attempt, node).then((hits) => (hits.length > 0 ? hits : byStart(last, node))),
-    );
-  } else if (/^[0-9a-f]{6,63}$/.test(last)) {
-    asked.push(byStart(last, node));
+  const [, id, numbers = ''] = endingId.exec(text) ?? [];
+  if (id !== undefined) {
+    const isSession = numbers.lastIndexOf('/') > 0;
+    asked.push(isSession ? bySession(id, numbers, node) : (isDigest(id) ? byId : byStart)(id, node));
   }
   return (await Promise.all(asked)).flat().slice(0, Limits.searchHitsMax);
 }

@@ -60,7 +60,7 @@ export const sections: { name: Key; icon: Icon; tabs: [Tab, ...Tab[]] }[] = [
     icon: Blocks,
     tabs: [
       tab('nav.summary', 'ledger', 'ledger'),
-      tab('nav.blocks', 'blocks', 'blocks', 'block'),
+      tab('nav.blocks', 'blocks', 'blocks', 'block', 'genesis'),
       tab('nav.transactions', 'transactions', 'transactions', 'transaction'),
       tab('nav.evidence', 'evidence', 'evidences', 'evidence'),
     ],

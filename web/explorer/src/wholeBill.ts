@@ -2,12 +2,14 @@
 import {
   ApiError, readDispute, type Api, type Cdr, type Dispute, type Leg, type Transaction,
 } from './api';
+import { isAdHoc, replacedTrip } from './adHoc';
 import type { Price } from './bill';
 import { checkBill, type BillCheck } from './billCheck';
 import { maybe, text } from './reading';
 
 export interface WholeBill {
   cdr: Cdr;
+  isAdHoc: boolean;
   check: BillCheck | null;
   /** What the check went by. */
   prices: Price[] | null;
@@ -59,8 +61,12 @@ export async function readBill(
   const leg = cdr.voucher === null
     ? whole?.legs.find((each) => String(each.number) === number) ?? null
     : { window: cdr.period, priceCap: cdr.cap };
+  const request = whole && isAdHoc(whole.legs, whole.proposedAt)
+    ? await maybeThere(api.transaction(trip, signal))
+    : undefined;
   return {
     cdr,
+    isAdHoc: cdr.voucher !== null || (request !== undefined && replacedTrip(request) === undefined),
     prices,
     leg,
     idlePermille: row?.idlePermille,

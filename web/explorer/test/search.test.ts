@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { ApiError } from '../src/api';
-import { search, type Node } from '../src/search';
+import { short, span, time, type Language } from '../../shared/format';
+import { search as searchIn, type Node } from '../src/search';
+import { readDays } from '../src/searchDates';
+
+const search = (text: string, node: Node, language: Language = 'en') =>
+  searchIn(text, node, { language, zone: 'UTC' }, 2026);
 
 const trip = `407dad${'1'.repeat(58)}`;
 const other = `407dad${'2'.repeat(58)}`;
@@ -19,6 +24,9 @@ const ledger = {
   trip: only({ [trip]: {} }),
   transaction: only({ [trip]: {}, [other]: {} }),
   cdr: only({ [`${trip}/1/1`]: {}, [`${adHoc}/1/1`]: {}, [`${adHoc}/1/2`]: {} }),
+  cdrs: () => page([{ id: `${trip}/1/1`, voucher: null }, { id: `${adHoc}/1/1`, voucher: adHoc }]),
+  settlements: () => page([]),
+  network: () => Promise.resolve({ height: 0 }),
   trips: () => page([{ id: trip }]),
   transactions: () => page([{ id: other }, { id: trip }]),
   blocks: ({ before }: { before: string | null }) =>
@@ -46,8 +54,55 @@ test('A name is found without its accents, a charging point by its site', async 
 
 test('A number may be a block and a settlement period', async () => {
   expect(await hrefs('12')).toEqual(['#/blocks/12', '#/settlements/12']);
-  expect(await hrefs('block 1,2')).toEqual(['#/blocks/12', '#/settlements/12']);
+  expect(await hrefs('Block 12')).toEqual(['#/blocks/12']);
+  expect(await hrefs('Liquidação 12')).toEqual(['#/settlements/12']);
   expect(await hrefs('13')).toEqual([]);
+});
+
+test.each(['1,2', '1.2', 'Rua Sete 12', '12/1/2027', '12/1'])('%s is not block 12', async (text) => {
+  expect(await hrefs(text)).toEqual([]);
+});
+
+test('An id is found as the pages print it, and a CDR’s id opens the CDR', async () => {
+  const cdr = [`#/bills/${trip}%2F1%2F1`];
+  expect(await hrefs(`${trip}/1/1`)).toEqual(cdr);
+  expect(await hrefs('session 407dad/1/1.')).toEqual(cdr);
+  expect(await hrefs('session 407dad/2/1')).toEqual([`#/trips/${trip}`]);
+  expect(await hrefs(short(trip))).toEqual([`#/trips/${trip}`]);
+  expect(await hrefs('beef00...')).toEqual(['#/blocks/8']);
+  expect(await hrefs(short(adHoc))).toEqual([`#/bills/${adHoc}%2F1%2F1`]);
+});
+
+test('Every printed date is read as that date, in the zone in which it was printed', () => {
+  for (let i = 0; i < 366; i++) {
+    const at = new Date(Date.UTC(2028, 0, 1, 15) + i * (86_400_000 - 61_000));
+    const iso = at.toISOString();
+    for (const language of ['en', 'pt-BR'] as const) {
+      for (const zone of ['UTC', undefined]) {
+        const read = (text: string) => readDays(text.toLowerCase(), { language, zone }, 2028) ?? [];
+        const minuteMs = at.getTime() - at.getUTCSeconds() * 1000;
+        const later = new Date(at.getTime() + 3_600_000).toISOString();
+        expect(read(iso)).toMatchObject([{ fromMs: at.getTime() }]);
+        expect(read(time(iso, 'full', language, zone))).toMatchObject([{ fromMs: at.getTime() }]);
+        expect(read(time(iso, 'minute', language, zone))).toMatchObject([{ fromMs: minuteMs }]);
+        expect(read(span(iso, later, language, zone))).toMatchObject([{ fromMs: minuteMs }]);
+        const printed = time(iso, 'day', language, zone);
+        const dayOf = (ms: number) => time(new Date(ms).toISOString(), 'day', language, zone);
+        const [{ fromMs, untilMs } = { fromMs: 0, untilMs: 0 }] = read(printed);
+        expect([fromMs - 1, fromMs, untilMs - 1, untilMs].map((ms) => dayOf(ms) === printed))
+          .toEqual([false, true, true, false]);
+      }
+    }
+  }
+});
+
+test('A date with two meanings has both in English, and an impossible one has none', () => {
+  const starts = (text: string, language: Language) => readDays(text, { language, zone: 'UTC' }, 2026)
+    ?.map(({ fromMs }) => new Date(fromMs).toISOString().slice(0, 10));
+  expect(starts('5/1/2027', 'en')).toEqual(['2027-01-05', '2027-05-01']);
+  expect(starts('5/1/2027', 'pt-BR')).toEqual(['2027-01-05']);
+  expect(starts('11/23/2026', 'en')).toEqual(['2026-11-23']);
+  expect(starts('31/02/2027', 'pt-BR')).toEqual([]);
 });
 
 test('An id leads to its trip, else to its transaction, else to the block it digests', async () => {
@@ -84,10 +139,15 @@ test('A date leads to its first block and settlement, and a reference to its pay
     block: (height: string) => Promise.resolve({ time: times[Number(height) - 1] }),
     settlement: only({ 2: period }),
     settlements: () => page([period]),
+    companies: () => page([]),
+    locations: () => page([]),
   } as unknown as Node;
   const found = async (text: string) => (await search(text, node)).map((hit) => hit.href);
 
   expect(await found('23/11/2026')).toEqual(['#/blocks/2', '#/settlements/2']);
+  expect(await search('23 Nov, 09:00', node)).toMatchObject([
+    { href: '#/blocks/3', date: '23 Nov 2026, 09:00:00 UTC' }, { href: '#/settlements/2' },
+  ]);
   expect(await found('2026-11-24')).toEqual([]);
   expect(await found('Pix TOMADA-1A2B3C4D-2-1')).toEqual(['#/settlements/2']);
   expect(await found('TOMADA-1a2b3c4d-2-7')).toEqual([]);

@@ -7,7 +7,7 @@ import { deeds } from '../src/sentences/deeds';
 import { effects } from '../src/sentences/effects';
 import { t as phrases } from '../src/sentences/deeds.texts';
 import { sentenceOf, sentenceOfRules } from '../src/sentences/sentence';
-import type { Reader } from '../src/sentences/telling';
+import { Telling, type Reader } from '../src/sentences/telling';
 
 interface Union { anyOf: { $ref?: string }[] }
 
@@ -65,7 +65,7 @@ describe('A transaction is a sentence', () => {
   });
 
   test('that says what was tried where the rules refused it, and why', () => {
-    const leg = { evse: 'br-mar/evse-1', window: {} };
+    const leg = { evse: 'br-mar/evse-1', window: { from: '2026-11-23T14:00:00Z' } };
     expect(said('ProposeTrip', { legs: [leg, leg] }, refused('WRONG_STATE'))).toBe(
       'Axé Recarga tried to request a trip with 2 stops, at Rio Real and Rio Real. ' +
         'The transaction was rejected because it came too early or too late.',
@@ -121,6 +121,37 @@ describe('A transaction is a sentence', () => {
     expect(said('AnswerLeg', { leg: 7 })).toContain('unknown type “AnswerLeg”');
     expect(said('AnswerLeg', answer, refused('A_NEW_RULE'))).toContain('because a new rule.');
   });
+});
+
+test('A change of members names the company', () => {
+  const keys = { member: { company: 'br-mar' } };
+  const changed = (kind: string, body: unknown) =>
+    sentenceOfRules([{ kind: 'MembersChanged', body: { concluded: { change: { kind, body } } } }], english);
+  expect(changed('Admit', { member: keys })).toContain('Maré Elétrica is now a member');
+  expect(changed('Replace', { company: 'br-axe', successor: keys }))
+    .toContain('Maré Elétrica has replaced Axé Recarga');
+  expect(changed('ReplaceKeys', { keys })).toContain('Maré Elétrica has changed its keys');
+  for (const kind of ['Suspend', 'Remove', 'Depart', 'Rotate']) {
+    expect(changed(kind, { company: 'br-mar' }), kind).toContain('Maré Elétrica');
+  }
+  expect(changed('Recover', {})).toContain('The membership has changed');
+});
+
+test('A request is an ad hoc session if its window has begun, unless it replaces a stop', () => {
+  const legs = [{ evse: 'br-mar/evse-1', window: { from: '2026-11-23T14:00:00Z' } }];
+  const at = (clock: string) => ({ time: `2026-11-23T${clock}Z` });
+  expect(said('ProposeTrip', { legs }, at('13:59:59'))).toContain('a trip with 1 stop');
+  expect(said('ProposeTrip', { legs }, at('14:00:00'))).toContain('to charge at once');
+  expect(said('ProposeTrip', { legs, replaces: trip }, at('14:00:00')))
+    .toBe('Axé Recarga requested 1 new stop for trip ab12cd, at Rio Real.');
+});
+
+test('A rejection has the reader’s times and names', () => {
+  const raw = 'br-mar/evse-1 de br-mar: 2026-11-23T14:00:00.000Z/2026-11-23T15:00:00.000Z, '
+    + `2026-11-23T14:01:02.345Z. ${trip}. Um no-show, br-xyz.`;
+  expect(new Telling({ ...portuguese, zone: 'America/Recife' }).message(raw).replace(/\s/g, ' ')).toBe(
+    'Rio Real de Maré Elétrica: 23/11 11:00 – 12:00 BRT, 23/11/2026, 11:01:02 BRT. ab12cd. Um no-show, br-xyz.',
+  );
 });
 
 test('Companies and places have their names, an EVSE that of its site', () => {

@@ -106,20 +106,22 @@ export const t = texts({
     'A block or settlement number, such as “12”',
     'Número de bloco ou de liquidação, como “12”',
   ],
-  'search.tryDate': ['A date, such as “2026-11-23” or “23/11/2026”', 'Data, como “23/11/2026”'],
+  'search.tryDate': [
+    'A date or time, such as “23 Nov 2026” or “23 Nov, 14:00”',
+    'Data ou horário, como “23/11/2026” ou “23/11, 14:00”',
+  ],
   'search.tryReference': [
     'A payment reference, such as “TOMADA-1a2b3c4d-3-1”',
     'Referência de pagamento, como “TOMADA-1a2b3c4d-3-1”',
   ],
   'search.tryId': [
-    'The ID of a trip, CDR, transaction or block. For recent trips, transactions and blocks, '
+    'The ID of a trip, CDR, transaction or block. For recent ones, '
       + 'the first 6 characters are enough.',
-    'ID de viagem, CDR, transação ou bloco. Para viagens, transações e blocos recentes, '
+    'ID de viagem, CDR, transação ou bloco. Para os recentes, '
       + 'bastam os 6 primeiros caracteres.',
   ],
   'search.block': ['Block', 'Bloco'],
-  'search.firstBlock': ['First block of that day (UTC)', 'Primeiro bloco desse dia (UTC)'],
-  'search.cdr': ['CDR without a reservation', 'CDR sem reserva'],
+  'search.firstBlock': ['First block', 'Primeiro bloco'],
   'search.company': ['Company', 'Empresa'],
   'search.site': ['Location', 'Local'],
   'search.period': ['Settlement', 'Liquidação'],
@@ -152,14 +154,22 @@ export const t = texts({
   'list.all': ['View all', 'Ver tudo'],
   loading: ['Loading…', 'Carregando…'],
 
-  'problem.notFound': ['Not found on the ledger.', 'Não encontrado no livro-razão.'],
+  'problem.400': [
+    'This address has an invalid ID or filter. Check it, or use the search.',
+    'Este endereço tem um ID ou filtro inválido. Confira-o ou use a busca.',
+  ],
+  'problem.404': ['Not found on the ledger.', 'Não encontrado no livro-razão.'],
+  'problem.410': [
+    'This company no longer keeps this record. Try another company’s explorer.',
+    'Esta empresa não guarda mais este registro. Tente o explorador de outra empresa.',
+  ],
   'problem.refused': [
-    'The server rejected the request: {detail}',
-    'O servidor recusou a solicitação: {detail}',
+    'The server cannot send this now (error {status}). Try again in a moment.',
+    'O servidor não pode enviar estes dados agora (erro {status}). Tente novamente em instantes.',
   ],
   'problem.shape': [
-    'The server sent an unexpected response. Reload the page. Details: {detail}',
-    'O servidor enviou uma resposta inesperada. Recarregue a página. Detalhes: {detail}',
+    'The server sent an unexpected response. Reload the page.',
+    'O servidor enviou uma resposta inesperada. Recarregue a página.',
   ],
   'unknown.title': ['Page not found', 'Página não encontrada'],
   'unknown.text': ['There is no page at {hash}.', 'Não existe uma página em {hash}.'],

@@ -63,6 +63,13 @@ export const t = texts({
     'Signed by {signed|# company|# companies}.',
     'Assinado por {signed|# empresa|# empresas}.',
   ],
+  'block.ownCertificate': [
+    'These signatures are this node’s certificate of the block. A quorum is enough, so other '
+      + 'companies may have voted too, and their explorers may list other signers.',
+    'Estas assinaturas são o certificado do bloco guardado por este nó. Um quórum basta, então '
+      + 'outras empresas também podem ter votado, e os exploradores delas podem listar outros nomes.',
+  ],
+  'block.genesis': ['Genesis block', 'Bloco gênese'],
   'block.seal': ['Block header', 'Cabeçalho do bloco'],
   'block.log': ['Entries', 'Entradas'],
   'block.sealEntry': [

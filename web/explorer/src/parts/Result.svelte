@@ -18,9 +18,10 @@
       // One notice at the top of the page covers all cached data.
       return from.data !== null && 'sinceMs' in $live.connection ? null : new HttpError(0, '');
     }
-    const key = cause.failure === 'refused' ? 'problem.refused' : 'problem.shape';
-    const detail = cause.message;
-    return new Error($t(cause.status === 404 ? 'problem.notFound' : key, { detail }));
+    // The public API describes its errors only in English.
+    const { failure, status } = cause;
+    const key = `problem.${failure === 'refused' ? String(status) : failure}`;
+    return new Error($t(t.has(key) ? key : 'problem.refused', { status: String(status) }));
   });
 </script>
 

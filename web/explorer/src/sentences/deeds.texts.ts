@@ -133,6 +133,14 @@ export const t = texts({
     '{who} [requested|tried to request] a trip with {n|# stop|# stops}, at {places}',
     '{who} [solicitou|tentou solicitar] uma viagem com {n|# parada|# paradas}, em {places}',
   ],
+  proposeAdHoc: [
+    '{who} [requested|tried to request] to charge at once, without an earlier reservation, at {places}',
+    '{who} [solicitou|tentou solicitar] uma recarga imediata, sem reserva prévia, em {places}',
+  ],
+  proposeReplacement: [
+    '{who} [requested|tried to request] {n|# new stop|# new stops} for {trip}, at {places}',
+    '{who} [solicitou|tentou solicitar] {n|# nova parada|# novas paradas} para a {trip}, em {places}',
+  ],
   acceptLeg: ['{who} [accepted|tried to accept] {stop}', '{who} [aceitou|tentou aceitar] a {stop}'],
   acceptLegs: [
     '{who} [accepted|tried to accept] {n} stops',

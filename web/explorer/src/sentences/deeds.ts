@@ -1,5 +1,6 @@
 // What a company did, by the kind of its transaction.
 import type { components } from '../api-types';
+import { isAdHoc } from '../adHoc';
 import { localName } from '../names';
 import { any, integer, list, maybe, part, record, text, truth, type Read } from '../reading';
 import { member, money } from './shapes';
@@ -7,13 +8,13 @@ import type { Phrase, Telling, Values } from './telling';
 
 type Contract = components['schemas'];
 type Said = [phrase: Phrase, values?: Values];
-export type Deed = (body: unknown, tell: Telling) => Said;
+export type Deed = (body: unknown, tell: Telling, time: string) => Said;
 
-function deed<T>(read: Read<T>, say: (body: T, tell: Telling) => Said): Deed {
-  return (body, tell) => say(read(body, 'body'), tell);
+function deed<T>(read: Read<T>, say: (body: T, tell: Telling, time: string) => Said): Deed {
+  return (body, tell, time) => say(read(body, 'body'), tell, time);
 }
 
-const change = part<Contract['LedgerMemberChange']>()({ kind: text, body: any });
+export const change = part<Contract['LedgerMemberChange']>()({ kind: text, body: any });
 const leaver = part<Contract['LedgerSuspend']>()({ company: text });
 const newcomer = part<Contract['LedgerAdmit']>()({ member });
 const successor = part<Contract['LedgerReplace']>()({ company: text, successor: member });
@@ -25,7 +26,9 @@ const rotation = part<Contract['LedgerRotateKey']>()({
 });
 const session = part<Contract['LedgerAcceptCdr']>()({ session: text });
 const payment = part<Contract['LedgerReportPayment']>()({ period: integer, number: integer });
-const request = part<Contract['LedgerLegRequest']>()({ evse: text });
+const request = part<Contract['LedgerLegRequest']>()({
+  evse: text, window: part<Contract['LedgerLegRequest']['window']>()({ from: text }),
+});
 
 /** The keys that give control of a company, by their kind. */
 const announcements: Record<string, Phrase> = {
@@ -35,6 +38,11 @@ const announcements: Record<string, Phrase> = {
 /** The changes that name only one company. */
 const ofOne: Record<string, Phrase> = {
   Suspend: 'suspend', Remove: 'remove', Depart: 'depart', Rotate: 'rotate',
+};
+
+const results: Partial<Record<Phrase, Phrase>> = {
+  admit: 'admitted', suspend: 'suspended', remove: 'removed', depart: 'departed',
+  replace: 'replaced', rotate: 'keysChanged', replaceKeys: 'keysChanged', recoverKeys: 'keysChanged',
 };
 
 function changeSaid(proposed: { kind: string; body: unknown }, tell: Telling): Said {
@@ -63,6 +71,12 @@ function changeSaid(proposed: { kind: string; body: unknown }, tell: Telling): S
         : [phrase, { company: tell.name(leaver(proposed.body, 'change').company) }];
     }
   }
+}
+
+/** Describes a change of members that took effect. */
+export function concluded(made: { kind: string; body: unknown }, tell: Telling): string {
+  const [phrase, values] = changeSaid(made, tell);
+  return tell.say(results[phrase] ?? 'membersChanged', values);
 }
 
 const ofBill = (phrase: Phrase) =>
@@ -136,10 +150,13 @@ export const deeds: Record<string, Deed> = {
     ['withdrawTariff', { name: tell.name(localName(body.id)) }]),
 
   ProposeTrip: deed(
-    part<Contract['LedgerProposeTrip']>()({ legs: list(request) }),
-    ({ legs }, tell) => ['proposeTrip', {
-      n: legs.length, places: tell.all(legs.map((leg) => tell.name(leg.evse))),
-    }],
+    part<Contract['LedgerProposeTrip']>()({ legs: list(request), replaces: maybe(text) }),
+    ({ legs, replaces }, tell, time) => {
+      const values = { n: legs.length, places: tell.all(legs.map((leg) => tell.name(leg.evse))) };
+      return replaces === null
+        ? [isAdHoc(legs, time) ? 'proposeAdHoc' : 'proposeTrip', values]
+        : ['proposeReplacement', { ...values, trip: tell.trip(replaces) }];
+    },
   ),
   AnswerLeg: deed(
     part<Contract['LedgerAnswerLeg']>()({ leg: text, refused: maybe(text) }),

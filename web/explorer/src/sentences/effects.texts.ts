@@ -8,6 +8,12 @@ export const t = texts({
   ],
   memberApproved: ['The change has enough votes', 'A mudança tem votos suficientes'],
   membersChanged: ['The membership has changed', 'Os membros mudaram'],
+  admitted: ['{company} is now a member', '{company} agora é membro'],
+  suspended: ['{company} is suspended', '{company} foi suspensa'],
+  removed: ['{company} is removed from the network', '{company} foi removida da rede'],
+  departed: ['{company} has left the network', '{company} saiu da rede'],
+  replaced: ['{successor} has replaced {company}', '{successor} substituiu {company}'],
+  keysChanged: ['{company} has changed its keys', '{company} trocou suas chaves'],
   deadlineRan: ['A scheduled task ran', 'Uma tarefa agendada foi executada'],
   heartbeat: [
     'The network made a block to show that it is running',

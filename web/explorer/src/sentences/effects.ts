@@ -2,6 +2,7 @@
 // and those of bookkeeping, have no words here.
 import type { components } from '../api-types';
 import { integer, list, any, maybe, part, record, text, type Read } from '../reading';
+import { change, concluded } from './deeds';
 import { money } from './shapes';
 import type { Phrase, Telling } from './telling';
 
@@ -30,7 +31,12 @@ export const effects: Record<string, Consequence> = {
     (body, tell) => tell.say('rulesChanged', { version: body.rules.version }),
   ),
   MemberApproved: always('memberApproved'),
-  MembersChanged: always('membersChanged'),
+  MembersChanged: effect(
+    part<Contract['LedgerMembersChanged']>()({
+      concluded: part<Contract['LedgerConcludedChange']>()({ change }),
+    }),
+    (body, tell) => concluded(body.concluded.change, tell),
+  ),
   DeadlineRan: always('deadlineRan'),
   Heartbeat: always('heartbeat'),
   OutageRecorded: effect(

@@ -40,7 +40,7 @@ function ofManyTrips(list: readonly Effect[], tell: Telling): string[] {
 
 export function sentenceOf(
   transaction: Pick<Transaction, 'company' | 'kind' | 'body' | 'outcome' | 'effects'>
-    & Partial<Pick<Transaction, 'withheld'>>,
+    & Partial<Pick<Transaction, 'withheld' | 'time'>>,
   reader: Reader,
 ): string {
   const tell = new Telling(reader);
@@ -55,7 +55,8 @@ export function sentenceOf(
   const other = ['other', { kind: tell.name(transaction.kind) }] as const;
   const [phrase, values] = say === undefined
     ? other
-    : known<ReturnType<typeof say> | typeof other>(() => say(transaction.body, tell), other);
+    : known<ReturnType<typeof say> | typeof other>(
+      () => say(transaction.body, tell, transaction.time ?? ''), other);
   const did = tell.say(phrase, { ...values, who }, !refused);
   if (refused) {
     return `${tell.say('refused', { did, why: tell.why(transaction.outcome.code) })}.`;

@@ -1,6 +1,6 @@
 // How things are named in sentences: companies and places by their names, trips by the start of
 // their id. The ledger's own spelling of each stands one click below.
-import { energy, money, time, visible, type Language } from '../../../shared/format';
+import { energy, money, span, time, visible, type Language } from '../../../shared/format';
 import { texts, type KeyOf } from '../../../shared/texts';
 import { fill, type Values } from '../../../shared/words';
 import { t as deeds } from './deeds.texts';
@@ -23,6 +23,13 @@ export interface Reader {
 
 /** Enough of an id to tell two trips apart; a mark of omission would read as the sentence's end. */
 const startOf = (id: string) => visible(id.slice(0, 6));
+
+const instant = String.raw`\d{4}-\d\d-\d\dT[\d:.]+Z`;
+/** A window or an instant, the ID of a company or of something that it owns, or a hash. */
+const rawValue = new RegExp(
+  String.raw`(${instant})(?:/(${instant}))?|\b[a-z]{2}-[a-z0-9]{3}\b(?:/[\w.*-]*\w)?|\b([0-9a-f]{64})\b`,
+  'g',
+);
 
 export class Telling {
   constructor(readonly reader: Reader) {}
@@ -75,10 +82,21 @@ export class Telling {
     return energy(wh, this.reader.language);
   }
 
+  /** Rewrites the times and IDs in one of the node's messages for this reader. */
+  message(text: string): string {
+    const { language, zone } = this.reader;
+    return visible(text).replace(rawValue, (id, from?: string, until?: string, hash?: string) => {
+      if (from !== undefined) {
+        return until === undefined ? time(from, 'full', language, zone) : span(from, until, language, zone);
+      }
+      return hash === undefined ? this.name(id) : startOf(hash);
+    });
+  }
+
   /** Why, for a code of the ledger; one that came later, or a sentence, is said as it came. */
   why(reason: string): string {
     if (!/^[A-Z_]+$/.test(reason)) {
-      return visible(reason);
+      return this.message(reason);
     }
     const key = `why.${reason}`;
     return phrases.has(key) ? this.say(key) : reason.toLowerCase().replaceAll('_', ' ');

@@ -94,12 +94,12 @@
           {/if}
           <dt>{$t('trip.state')}</dt>
           <dd><State state={cdrStatus(cdr)} /></dd>
+          <dt>{$t(bill.isAdHoc ? 'transaction.kind' : 'trip.title')}</dt>
+          {const kind = $derived($t(bill.isAdHoc ? 'trip.adHoc' : 'trip.leg', { number: visible(stop) }))}
           {#if cdr.voucher === null}
-            <dt>{$t('trip.title')}</dt>
-            <dd>
-              <a href={link(['trips', trip])}>{$t('trip.leg', { number: visible(stop) })}</a>
-            </dd>
+            <dd><a href={link(['trips', trip])}>{kind}</a></dd>
           {:else}
+            <dd>{kind}</dd>
             <dt>{$t('bill.voucher')}</dt>
             <dd><Hash value={cdr.voucher} what={$t('bill.voucher')} /></dd>
           {/if}
@@ -128,7 +128,7 @@
             <dt class="line">{$t('bill.sum')}</dt>
             <dd class="line"><Amount value={{ amount: check.sum, currency }} /></dd>
             {#if check.cap !== null}
-              <dt class="soft">{$t(cdr.voucher === null ? 'bill.cap' : 'bill.voucherCap')}</dt>
+              <dt class="soft">{$t(bill.isAdHoc ? 'bill.voucherCap' : 'bill.cap')}</dt>
               <dd class="soft"><Amount value={{ amount: check.cap, currency }} /></dd>
             {/if}
           </dl>

@@ -22,6 +22,7 @@
     (signal) => api.block(height, signal),
   );
   const tip = $derived($live.blocks[0]?.height ?? 0);
+  const before = (block: number) => link(block > 1 ? ['blocks', block - 1] : ['genesis']);
 </script>
 
 <div class="stack">
@@ -30,8 +31,10 @@
       height: /^\d+$/.test(height) ? integer(Number(height), $language) : visible(height),
     })}
   >
-    {#if loaded.data && loaded.data.height > 1}
-      <a class="button" href={link(['blocks', loaded.data.height - 1])}>{$t('block.previous')}</a>
+    {#if loaded.data}
+      <a class="button" href={before(loaded.data.height)}>
+        {$t(loaded.data.height > 1 ? 'block.previous' : 'block.genesis')}
+      </a>
     {/if}
     {#if loaded.data && loaded.data.height < tip}
       <a class="button" href={link(['blocks', loaded.data.height + 1])}>{$t('block.next')}</a>
@@ -76,6 +79,7 @@
             {block.ballot === 0
               ? $t('block.ballotNote')
               : $t('block.ballotLater', { n: block.ballot })}
+            {$t('block.ownCertificate')}
           </p>
         {/if}
       </section>
@@ -91,7 +95,7 @@
               value={block.previous}
               what={$t('block.previous')}
               whole
-              href={block.height > 1 ? link(['blocks', block.height - 1]) : undefined}
+              href={before(block.height)}
             />
           </dd>
           <dt>{$t('block.stateRoot')}</dt>

@@ -94,7 +94,7 @@
         </details>
       </section>
     {:else}
-      <Empty title={$t(only === '' ? 'list.empty.companies' : 'problem.notFound')} />
+      <Empty title={$t(only === '' ? 'list.empty.companies' : 'problem.404')} />
     {/each}
   {/snippet}
 </Result>

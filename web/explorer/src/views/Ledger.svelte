@@ -88,7 +88,7 @@
         {:else}<Company id={network.self ?? ''} />{/if}
       </dd>
       <dt>{$t('ledger.id')}</dt>
-      <dd><Hash value={network.id} what={$t('ledger.id')} whole /></dd>
+      <dd><Hash value={network.id} what={$t('ledger.id')} href="#/genesis" whole /></dd>
       <dt>{$t('ledger.protocol')}</dt>
       <dd>{network.protocolVersion}</dd>
     </dl>

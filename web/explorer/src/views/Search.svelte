@@ -1,10 +1,12 @@
 <script lang="ts">
+  import { get } from 'svelte/store';
+  import { zone } from '../../../shared/reader';
   import { visible } from '../../../shared/format';
   import { load } from '../load.svelte';
   import Result from '../parts/Result.svelte';
   import SearchField from '../parts/SearchField.svelte';
   import { search } from '../search';
-  import { api, t } from '../world';
+  import { api, language, ledgerMs, t } from '../world';
 
   interface Props {
     text: string;
@@ -12,14 +14,15 @@
   const { text }: Props = $props();
 
   const found = load(
-    () => `search ${text}`,
-    () => search(text, api),
+    () => `search ${$language} ${String($zone)} ${text}`,
+    () => search(
+      text, api, { language: $language, zone: $zone }, new Date(get(ledgerMs)).getFullYear()),
   );
 
   // One hit is what was meant; going back leads to where the search began, not into it again.
   $effect(() => {
     const [only, ...more] = found.data ?? [];
-    if (!found.loading && only !== undefined && more.length === 0) {
+    if (!found.loading && only !== undefined && only.date === undefined && more.length === 0) {
       location.replace(only.href);
     }
   });
@@ -32,10 +35,10 @@
       {#if hits.length > 0}
         <section class="card">
           <ul class="rows">
-            {#each hits as hit (hit.href)}
+            {#each hits as hit (`${hit.href} ${String(hit.date)}`)}
               <li>
                 <a href={hit.href}>{visible(hit.title)}</a>
-                <div class="soft small">{$t(hit.kind)}</div>
+                <div class="soft small">{[$t(hit.kind), hit.date].filter(Boolean).join(' · ')}</div>
               </li>
             {/each}
           </ul>

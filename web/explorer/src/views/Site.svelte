@@ -137,7 +137,7 @@
       </section>
     </div>
   {:else}
-    <Empty title={$t('problem.notFound')} />
+    <Empty title={$t('problem.404')} />
   {/if}
 </Result>
 

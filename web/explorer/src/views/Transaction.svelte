@@ -15,6 +15,7 @@
   import Withheld from '../parts/Withheld.svelte';
   import { link } from '../../../shared/router';
   import { sentenceOf } from '../sentences/sentence';
+  import { Telling } from '../sentences/telling';
   import { tripsOf } from '../tripsOf';
   import { prepare } from '../trust';
   import { api, language, reader, t } from '../world';
@@ -61,7 +62,7 @@
           </dd>
           {#if transaction.outcome.reason !== null}
             <dt>{$t('transaction.reason')}</dt>
-            <dd>{visible(reasonOf(transaction.outcome, $language) ?? '')}</dd>
+            <dd>{new Telling($reader).message(reasonOf(transaction.outcome, $language) ?? '')}</dd>
           {/if}
           <dt>{$t('transaction.company')}</dt>
           <dd><Company id={transaction.company} linked /></dd>

@@ -3,6 +3,7 @@
   import { isRefused, reasonOf, type Leg, type Trip } from '../api';
   import { energy, money, visible } from '../../../shared/format';
   import { evseLabel } from '../../../shared/station';
+  import { isAdHoc, replacedTrip } from '../adHoc';
   import { cdrStatus } from '../bill';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
@@ -62,8 +63,12 @@
   const why = $derived((reason: string) => {
     const outcome = proposal.data?.outcome;
     const exact = outcome && isRefused({ outcome }) ? reasonOf(outcome, $language) : null;
-    return visible(exact ?? new Telling($reader).why(reason));
+    return new Telling($reader).why(exact ?? reason);
   });
+
+  const replaces = $derived(replacedTrip(proposal.data));
+  const adHoc = $derived(
+    loaded.data !== null && replaces === undefined && isAdHoc(loaded.data.legs, loaded.data.proposedAt));
 
   const owesPenalty = ({ state, fee }: Leg) => fee !== null || state === 'BROKEN' || state === 'UNUSED';
 
@@ -83,7 +88,7 @@
 </script>
 
 <div class="stack">
-  <PageHeader title={$t('trip.title')} />
+  <PageHeader title={$t(adHoc ? 'trip.adHoc' : 'trip.title')} />
   <Result from={loaded}>
     {#snippet children(trip)}
       {const total = $derived(charged(trip))}
@@ -112,6 +117,10 @@
                 <TripState {trip} />
                 {#if trip.reason}<span class="bad reason">{why(trip.reason)}</span>{/if}
               </dd>
+              {#if replaces}
+                <dt>{$t('trip.replaces')}</dt>
+                <dd><Hash value={replaces} what={$t('trip.title')} href={link(['trips', replaces])} /></dd>
+              {/if}
               <dt>{$t('trip.home')}</dt>
               <dd><Company id={trip.home} /></dd>
               <dt>{$t('trip.proposed')}</dt>
@@ -138,7 +147,7 @@
           <li class="card">
             <div class="row spread">
               <h3>
-                {$t('trip.leg', { number: leg.number })}{#if leg.location}{' '}<span class="soft"
+                {$t(adHoc ? 'trip.session' : 'trip.leg', { number: leg.number })}{#if leg.location}{' '}<span class="soft"
                     >· <a href={link(['sites', leg.location])}>{visible(placeOf(leg) ?? '')}</a
                     ></span
                   >{/if}
@@ -152,6 +161,11 @@
               {#if leg.movedFrom}
                 <dt>{$t('trip.movedFrom')}</dt>
                 <dd>{labelOf({ ...leg, evse: leg.movedFrom })}</dd>
+              {/if}
+              {#if leg.replacedBy}
+                {const by = $derived(leg.replacedBy)}
+                <dt>{$t('trip.replacedBy')}</dt>
+                <dd><Hash value={by} what={$t('trip.title')} href={link(['trips', by])} /></dd>
               {/if}
               <dt>{$t('bill.payee')}</dt>
               <dd><Company id={leg.owner} linked /></dd>
