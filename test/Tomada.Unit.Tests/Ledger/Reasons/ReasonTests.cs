@@ -12,8 +12,8 @@ public class ReasonTests
         {
             string english = ReasonSentences.FormOf(code).Text;
             Assert.Equal(
-                Reason.Names(english).Order(),
-                Reason.Names(ReasonMessages.Texts[code].Portuguese).Order());
+                Reason.Names(ReasonMessages.Texts[code].English).Distinct().Order(),
+                Reason.Names(ReasonMessages.Texts[code].Portuguese).Distinct().Order());
             Assert.Equal(Reason.Names(english).Distinct(), Reason.Names(english));
         });
 
@@ -27,7 +27,7 @@ public class ReasonTests
             Outcome old = new Outcome(form.Outcome, null, reason).InFirstWords();
             Reason? found = ReasonSentences.Of(old);
             Assert.Equal(old.Text, found is null ? null : ReasonSentences.English(found));
-            Assert.DoesNotContain('{', ReasonSentences.Portuguese(found!));
+            Assert.DoesNotContain('{', ReasonMessages.Of(old, Language.Portuguese));
         });
 
     [Fact]
@@ -36,9 +36,24 @@ public class ReasonTests
         Reason reason = Outcome.Refused(
             ReasonCode.TariffChanged, 2, EvseId.Parse("br-bbb/evse-1"), "ab12").Reason!;
         Assert.Equal("leg 2: the tariff of br-bbb/evse-1 is now ab12", reason.ToString());
-        Assert.Equal(
-            "trecho 2: a tarifa de br-bbb/evse-1 é agora ab12", ReasonSentences.Portuguese(reason));
+        Assert.StartsWith(
+            "Parada 2: a tarifa de br-bbb/evse-1 mudou para ab12.",
+            ReasonMessages.Of(new(OutcomeCode.TariffChanged, null, reason), Language.Portuguese),
+            StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void Every_state_that_a_rejection_names_is_translated() => Assert.All(
+        [
+            .. Enum.GetNames<TripState>(), .. Enum.GetNames<LegState>(),
+            .. Enum.GetNames<CdrState>(), .. Enum.GetNames<PaymentState>(),
+            .. Enum.GetNames<DisputeState>(),
+        ],
+        (string state) => Assert.DoesNotContain(
+            $"'{state}'",
+            ReasonMessages.Of(
+                Outcome.Refused(ReasonCode.ReplacedNotConfirmed, state), Language.Portuguese),
+            StringComparison.OrdinalIgnoreCase));
 
     [Fact]
     public void Every_reason_has_a_display_message_that_uses_only_its_own_values() =>
