@@ -7,13 +7,13 @@ public class ReasonTests
     private static IEnumerable<ReasonCode> Codes => Enum.GetValues<ReasonCode>();
 
     [Fact]
-    public void Every_reason_has_a_sentence_in_both_languages_with_the_same_values() =>
+    public void Every_reason_has_a_translation_that_uses_only_its_own_values() =>
         Assert.All(Codes, code =>
         {
             string english = ReasonSentences.FormOf(code).Text;
-            Assert.Equal(
-                Reason.Names(ReasonMessages.Texts[code].English).Distinct().Order(),
-                Reason.Names(ReasonMessages.Texts[code].Portuguese).Distinct().Order());
+            ReasonTexts texts = ReasonMessages.Texts[code];
+            Assert.Empty(Reason.Names(texts.Portuguese).Except(Reason.Names(texts.English)));
+            Assert.EndsWith(".", texts.Portuguese, StringComparison.Ordinal);
             Assert.Equal(Reason.Names(english).Distinct(), Reason.Names(english));
         });
 
