@@ -67,6 +67,35 @@ public sealed class RestartTests
         Assert.Equal(reply.Ok ? 1 : 0, world.Ledger.State.Trips.Count);
     }
 
+    [Theory]
+    [InlineData("result")]
+    [InlineData("block")]
+    public async Task A_request_whose_trip_left_the_state_during_the_outage_ends(string step)
+    {
+        await using TripWorld world = await TripWorld.StartAsync();
+        world.Time.Traffic.Hold(step);
+        Task<Reply> asked = world.ReserveAsync(slot: 40);
+        await world.Time.SettleAsync();
+        TripId trip = Assert.Single(world.Ledger.State.Trips).Key;
+
+        await world.RestartNodeAsync(async _ =>
+        {
+            await world.Time.Traffic.ReleaseAsync(step);
+            for (int block = 0; block < 3; block++)
+            {
+                world.Ledger.Pass(TimeSpan.FromDays(10));
+                world.SlowDown();
+            }
+
+            Assert.Empty(world.Ledger.State.Trips);
+        });
+        await world.Time.PassAsync(30);
+
+        Assert.True(asked.IsCompleted);
+        Assert.Equal(ReplyCode.Expired, (await asked).Code);
+        Assert.Equal(trip.Digest, Assert.Single(ListDecided(world, 0)).Item1.Digest);
+    }
+
     private static async Task<Func<Task<Reply>>> PrepareAsync(TripWorld world, string request)
     {
         ReservedLegBody leg = (await world.ConfirmedAsync(slot: 40)).Legs!.Value[0];
