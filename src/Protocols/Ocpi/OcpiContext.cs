@@ -1,4 +1,5 @@
 using Tomada.Charging;
+using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
@@ -55,8 +56,8 @@ internal sealed class OcpiContext : IDisposable
     /// <summary>The company's retail plans. Without them, every backend gets list prices.</summary>
     public RetailPlans? Plans { get; init; }
 
-    /// <summary>The wall time of the last restore in Unix ms; null if there was none.</summary>
-    public long? RestoredAtMs { get; init; }
+    /// <summary>The last restore, if there was one.</summary>
+    public DataLoss Loss { get; init; }
 
     /// <summary>Returns the plan of a provider or a partner; null for the list price.</summary>
     public RetailPlan? PlanOf(OcpiConnection connection) =>

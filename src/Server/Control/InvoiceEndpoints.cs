@@ -223,9 +223,8 @@ internal sealed class InvoiceEndpoints(
                 OpenMonth(stop) ?? OpenAsync(statements.OpenSumsAsync(period, stop)),
 
             // The network's first month begins before a founder's data directory is created.
-            MayLackInvoices = ended =>
-                state.MayPrecede(ended.Until!.Value, store.Gaps.LostBeforeMs)
-                && state.MayPrecede(state.Genesis.Draft.Time, store.Gaps.LostBeforeMs),
+            MayLackInvoices = ended => store.Gaps.Possible.IsAfterGenesis(state)
+                && store.Gaps.Possible.MayInclude(state, ended.Until!.Value),
             IsNotIssued = isConfirmed,
             Rules = state.Rules,
             OutsidePayWithin = OutsideLimits.PayWithin,

@@ -23,20 +23,23 @@ internal sealed class LostMonth(
 
     public void AddWorkers(Supervisor tasks)
     {
-        if (store.Gaps.LastLong is { UntilMs: var atMs })
+        (DataLoss gap, DataLoss empty) = (store.Gaps.LastLong, store.Gaps.EmptyStart);
+        if (gap != default)
         {
-            tasks.Add(new Worker("restored month", ct => CloseAsync(atMs, ct)) { Retry = s_retry });
+            tasks.Add(new Worker("restored month", ct => CloseAsync(gap, ct)) { Retry = s_retry });
         }
 
-        LedgerState state = ledger.State();
-        if (store.Gaps.EmptyAtMs is { } ms && state.MayPrecede(state.Genesis.Draft.Time, ms))
+        if (empty.IsAfterGenesis(ledger.State()))
         {
-            tasks.Add(new Worker("lost month", ct => CloseIfSoldAsync(ms, ct)) { Retry = s_retry });
+            tasks.Add(new Worker("lost month", ct => CloseIfSoldAsync(empty, ct))
+            {
+                Retry = s_retry,
+            });
         }
     }
 
     /// <summary>A new member also starts with an empty directory, but had no EVSE before.</summary>
-    private async Task<Due> CloseIfSoldAsync(long emptyAtMs, CancellationToken ct)
+    private async Task<Due> CloseIfSoldAsync(DataLoss empty, CancellationToken ct)
     {
         // A block that the history has yet to read may hold an earlier EVSE.
         bool isWhole = store.History
@@ -46,18 +49,18 @@ internal sealed class LostMonth(
             return Due.In(s_historyWait);
         }
 
-        if (ledger.State().MayPrecede(first, emptyAtMs))
+        if (empty.MayInclude(ledger.State(), first))
         {
-            store.Gaps.Add(new(FromMs: 0, emptyAtMs, IsBrief: false));
-            return await CloseAsync(emptyAtMs, ct);
+            store.Gaps.Add(new(FromMs: 0, empty.UntilMs!.Value, IsBrief: false));
+            return await CloseAsync(empty, ct);
         }
 
         return isWhole ? Due.Done : Due.In(s_historyWait);
     }
 
-    private async Task<Due> CloseAsync(long wallMs, CancellationToken ct)
+    private async Task<Due> CloseAsync(DataLoss loss, CancellationToken ct)
     {
-        Timestamp at = ledger.State().Clock.ToLedger(new(wallMs));
+        Timestamp at = loss.EndIn(ledger.State());
         BillMonth month = BillMonth.Of(ledger.State(), at < ledger.Now() ? at : ledger.Now());
         await bills.CloseOutsideAsync(month.Plus(-1), ct);
         await bills.CloseOutsideAsync(month, ct);

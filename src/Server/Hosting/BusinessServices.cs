@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Ledger;
 using Tomada.Node.Agreements;
 using Tomada.Node.Chain;
 using Tomada.Node.Chargers;
@@ -78,8 +79,10 @@ internal sealed class BusinessServices : IAsyncDisposable
 
     private HealthSources Health => _options.Health;
 
-    private DateTimeOffset? RestoredAt =>
-        Store.Holds.Restore is { IsComplete: false } restore ? restore.At : null;
+    /// <summary>The last restore, unless its copy was current.</summary>
+    private DataLoss LongRestore => Store.Holds.Restore is { IsComplete: false } restore
+        ? new(restore.At.ToUnixTimeMilliseconds())
+        : default;
 
     /// <summary>
     /// Opens and connects the services, and adds their workers and health checks. It waits only
@@ -167,7 +170,7 @@ internal sealed class BusinessServices : IAsyncDisposable
         Cards = new CardService(
             Ledger.Self, Store.DataDirectory, _options.Calls,
             () => new CardNetwork(
-                [.. Ledger.State().Members.Keys], AreCardsHeld(), RestoredAt, operators.Contains),
+                [.. Ledger.State().Members.Keys], AreCardsHeld(), LongRestore, operators.Contains),
             Tasks.Clock, _options.Logs.CreateLogger<CardService>(), _options.CardsMax);
         Tasks.Add(Cards.CreateWorker(Tasks, (cpo, ct) => Emsp.Standing.SendAsync(cpo, ct)));
     }
@@ -249,8 +252,8 @@ internal sealed class BusinessServices : IAsyncDisposable
             FindEarlier = Emsp.Tariffs.FindEarlier,
             FindRemoved = Emsp.Tariffs.FindRemoved,
             ListSince = Emsp.Tariffs.ListSince,
-            MayBeInvoiced = Store.Gaps.LastLong is { } gap
-                ? session => Emsp.Outside.MayBeInvoiced(session, gap.UntilMs)
+            MayBeInvoiced = Store.Gaps.LastLong is { Id: not null } loss
+                ? session => Emsp.Outside.MayBeInvoiced(session, loss)
                 : null,
             FindBalance = leg => Credits.FindBalance(ReadHistory(), leg),
             FindOwed = session => OwnPayers.FindOwed(Emsp, session),
@@ -261,13 +264,13 @@ internal sealed class BusinessServices : IAsyncDisposable
         Cpo = new CpoService(
             Store, Ledger, _options.Calls, Tasks.Clock,
             _options.Logs.CreateLogger<DeviceHandlers>(), _options.AdjustCpo(wired));
-        if (RestoredAt is not null)
+        if (LongRestore != default)
         {
             await Emsp.Outside.BackdateAsync(Cpo.ListUnbooked(), Store.Holds.Restore!.DataAt);
             await Cpo.HoldUnbookedAsync();
         }
 
-        Cpo.AddWorkers(Tasks, RestoredAt);
+        Cpo.AddWorkers(Tasks, LongRestore);
         Health.Add(Cpo.InReview.CheckHealth);
         Health.Add(Cpo.Fees.CheckHealth);
     }

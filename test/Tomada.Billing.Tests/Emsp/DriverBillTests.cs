@@ -59,7 +59,7 @@ public sealed class DriverBillTests : IAsyncDisposable
     private DriverBills Bills => new(_world.Ledger.Desk, Keeper);
 
     private DriverBills EmptyAt(long ms) => new(_world.Ledger.Desk, new Bookkeeper(
-        _world.Ledger.Desk, _world.Service.Bills, () => Sources with { LostBeforeMs = ms },
+        _world.Ledger.Desk, _world.Service.Bills, () => Sources with { Loss = new(ms) },
         () => []));
 
     private SessionSources Sources => new(new(_world.Ledger.State, _index), Home)

@@ -297,8 +297,7 @@ public sealed class RetailTests : IAsyncDisposable
         SessionSources sources = new(new(state, index), Home)
         {
             Emsp = _world.Service,
-            LostBeforeMs =
-                state.Clock.ToWall(_world.Now).UnixMs + (restoredAfterHours * 3_600_000L),
+            Loss = new(state.Clock.ToWall(_world.Now).UnixMs + (restoredAfterHours * 3_600_000L)),
         };
 
         SessionRowAnswer row = new SessionDescriber(sources).Describe(charge);

@@ -281,7 +281,7 @@ public sealed class JournalTests : IAsyncDisposable
             _changes.Sum(each => Earned(each.Payer, each.ListCents)),
             Cents(_followed.Where(each => each.Account != "PAYMENTS").Select(each => each.Total)));
         Assert.NotEmpty(_cursor);
-        Assert.Null(await new JournalFeed(keeper, sources with { LostBeforeMs = 1 })
+        Assert.Null(await new JournalFeed(keeper, sources with { Loss = new(1) })
             .ReadAsync(_cursor, Stop));
         Assert.Null(await new JournalFeed(keeper, sources).ReadAsync($"1{_cursor}", Stop));
     }

@@ -14,7 +14,7 @@ public class LifecycleTests
     private Ended End => new(_site.State, Cpo, s_passing, At(30));
 
     private FactsChanged Facts =>
-        new(_site.State, _site, null, LacksArchive: false, new(() => [], 1), LostBeforeMs: null);
+        new(_site.State, _site, null, LacksArchive: false, new(() => [], 1), Loss: default);
 
     [Fact]
     public void Any_sequence_of_events_keeps_the_rules_of_a_session()
@@ -108,8 +108,8 @@ public class LifecycleTests
 
         Assert.NotSame(held, held.Apply(Facts with { Neighbors = new(() => [twin], 1) }));
         Assert.Same(held, held.Apply(Facts with { Neighbors = new(() => [waived], 1) }));
-        Assert.NotSame(held, held.Apply(Facts with { LostBeforeMs = held.HeardAt.UnixMs }));
-        Assert.Same(held, held.Apply(Facts with { LostBeforeMs = held.HeardAt.UnixMs + 1 }));
+        Assert.NotSame(held, held.Apply(Facts with { Loss = new(held.HeardAt.UnixMs) }));
+        Assert.Same(held, held.Apply(Facts with { Loss = new(held.HeardAt.UnixMs + 1) }));
     }
 
     [Fact]

@@ -47,7 +47,7 @@ public abstract record CpoEvent
     /// <summary>Its cap or the node's archive may have changed.</summary>
     public sealed record FactsChanged(
         LedgerState Ledger, SessionCosts Costs, FindOfferAt? Others, bool LacksArchive,
-        Neighbors Neighbors, long? LostBeforeMs) : CpoEvent;
+        Neighbors Neighbors, DataLoss Loss) : CpoEvent;
 
     /// <summary>Staff have not decided, and the time to report it is nearly over.</summary>
     public sealed record DeadlineNears(Ended End, FactsChanged Facts) : CpoEvent;

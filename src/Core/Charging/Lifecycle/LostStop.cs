@@ -17,13 +17,9 @@ public static class LostStop
     /// gateway ends it at the last reading that it still has, as after a power cut. This returns
     /// whether a report can be such an end.
     /// </summary>
-    /// <param name="state">The ledger.</param>
-    /// <param name="report">A report that has just arrived.</param>
-    /// <param name="gapUntilMs">The wall time at which the newest gap ended, if there is one.
-    /// </param>
-    public static bool MayAffect(LedgerState state, ReportRequest report, long? gapUntilMs) =>
+    public static bool MayAffect(LedgerState state, ReportRequest report, DataLoss loss) =>
         report is { Gateway: true } and ({ Reason: SessionEndReason.Fault } or { Doubt: not null })
-        && state.MayPrecede(CpoSession.LastOf(report).At, gapUntilMs);
+        && loss.MayInclude(state, CpoSession.LastOf(report).At);
 
     /// <summary>Adds a doubt to such a report, so that staff look for the rest.</summary>
     public static ReportRequest AddDoubt(ReportRequest report) => report with

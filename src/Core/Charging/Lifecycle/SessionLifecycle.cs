@@ -128,7 +128,7 @@ public static class SessionLifecycle
         }
 
         // A restore may have lost their decision.
-        if (session.HeardAt.UnixMs < facts.LostBeforeMs)
+        if (facts.Loss.MayIncludeWall(session.HeardAt))
         {
             return true;
         }

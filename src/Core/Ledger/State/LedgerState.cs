@@ -165,12 +165,6 @@ public sealed class LedgerState
     /// <summary>The proven rows' tree; versions share what did not change.</summary>
     public StateTree Tree { get; }
 
-    /// <summary>Returns whether a ledger time may have come before a wall time.</summary>
-    /// <param name="time">The ledger time.</param>
-    /// <param name="wallMs">The wall time in Unix milliseconds. Nothing precedes null.</param>
-    public bool MayPrecede(Timestamp time, long? wallMs) =>
-        Clock.ToEarliestWall(time, Genesis.Draft.Time).UnixMs < wallMs;
-
     /// <summary>The state before the first block.</summary>
     /// <param name="genesis">Valid: checked with <see cref="Genesis.IsValid"/> by whoever received
     /// it.</param>

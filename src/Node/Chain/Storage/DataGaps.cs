@@ -24,7 +24,7 @@ public sealed record DataGap(long? FromMs, long UntilMs, bool IsBrief, bool IsCo
             return false;
         }
 
-        return state.MayPrecede(new Timestamp(fromMs), UntilMs)
+        return new DataLoss(UntilMs).MayInclude(state, new Timestamp(fromMs))
             && (FromMs is not > 0 || state.Clock.ToLedger(new(FromMs.Value)).UnixMs < untilMs);
     }
 }
@@ -60,18 +60,19 @@ public sealed class DataGaps
     /// <summary>The oldest comes first.</summary>
     public IReadOnlyList<DataGap> All { get; private set; } = [];
 
-    /// <summary>The wall time of the last start without a ledger, in Unix ms. Only the ledger shows
-    /// whether that was a new company or a loss.</summary>
-    public long? EmptyAtMs { get; private set; }
+    /// <summary>The last start without a ledger. Only the ledger shows whether that was a new
+    /// company or a loss.</summary>
+    public DataLoss EmptyStart { get; private set; }
 
-    /// <summary>
-    /// The wall time before which the company may have ordered payments or issued invoices that
-    /// this directory lacks, in Unix milliseconds. Null if there is no such time.
-    /// </summary>
-    public long? LostBeforeMs => All.Select(each => (long?)each.UntilMs).Append(EmptyAtMs).Max();
+    /// <summary>The newest gap.</summary>
+    public DataLoss Last => new(All.Max(each => (long?)each.UntilMs));
 
     /// <summary>The newest gap that is long enough to hide whole sessions and invoices.</summary>
-    public DataGap? LastLong => All.LastOrDefault(each => !each.IsBrief);
+    public DataLoss LastLong => new(All.LastOrDefault(each => !each.IsBrief)?.UntilMs);
+
+    /// <summary>The newest gap or empty start. Before it, the company may have ordered payments or
+    /// issued invoices that this directory lacks.</summary>
+    public DataLoss Possible => Last.UntilMs > (EmptyStart.UntilMs ?? -1) ? Last : EmptyStart;
 
     /// <summary>Adds a gap, unless it is known.</summary>
     public void Add(DataGap gap) =>
@@ -99,9 +100,9 @@ public sealed class DataGaps
     {
         All = _file.Read(db => db.Select(
             $"SELECT * FROM data_gaps UNION ALL {OfEarlierRelease} ORDER BY 1", ToGap));
-        EmptyAtMs = MetaRows.Read(_file, EmptyKey) is { } bytes
-            ? BinaryPrimitives.ReadInt64BigEndian(bytes)
-            : null;
+        EmptyStart = MetaRows.Read(_file, EmptyKey) is { } bytes
+            ? new(BinaryPrimitives.ReadInt64BigEndian(bytes))
+            : default;
     }
 
     internal static int Save(SqliteConnection db, DataGap gap) => db.Execute(

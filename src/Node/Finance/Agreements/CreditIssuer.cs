@@ -46,7 +46,7 @@ internal sealed class CreditIssuer(AgreementStore store, AgreementExchange excha
         }
 
         bool mayLackCredits = state.Parties.TryGetValue(store.Self, out Party? former)
-            && state.MayPrecede(former.Since, node.Gaps.LostBeforeMs);
+            && node.Gaps.Possible.MayInclude(state, former.Since);
         if (mayLackCredits && !state.Members.Keys.All(exchange.HasFetched))
         {
             return "this node was restored and may lack an earlier credit; try again once it has "
@@ -150,7 +150,7 @@ internal sealed class CreditIssuer(AgreementStore store, AgreementExchange excha
                 + "conteste ou tente novamente depois desse prazo.");
         }
 
-        if (history.State.MayPrecede(period.Until!.Value, node.Gaps.LostBeforeMs)
+        if (node.Gaps.Possible.MayInclude(history.State, period.Until!.Value)
             && !exchange.HasFetched(buyer))
         {
             throw ControlProblem.Unprocessable(

@@ -163,7 +163,7 @@ internal sealed class BankService(
     {
         HistoryView history = await histories.ReadAsync(view => view, stop);
         LedgerState state = history.State;
-        long? restoredMs = store.Gaps.LostBeforeMs;
+        DataLoss loss = store.Gaps.Possible;
         int open = state.Periods.Keys.Last();
         List<OwnAdjustment> all = adjustments.List();
         PayeeHolds holds = new(client.Self, state, client.Now(), all, history.Period);
@@ -188,9 +188,7 @@ internal sealed class BankService(
                     : holds.Find(own.Reference, own.Partner, own.Payment.Amount.Currency),
                 IsReportedAgain = state.Of(Tables.PaymentContests)
                     .GetValueOrDefault(own.Id)?.ReportedAgainAt is not null,
-                RestoredAtMs = state.MayPrecede(period.Until!.Value, restoredMs)
-                    ? restoredMs
-                    : null,
+                Loss = loss.MayInclude(state, period.Until!.Value) ? loss : default,
             },
         };
     }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Ledger;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Sqlite;
@@ -12,11 +13,11 @@ namespace Tomada.Node.Roaming.Cards;
 /// <param name="Members">All members.</param>
 /// <param name="IsHeld">Whether a restore has suspended the company's cards. The list is then not
 /// sent, because the copies at the CPOs are newer.</param>
-/// <param name="RestoredAt">When the node was last restored or lost data.</param>
+/// <param name="Loss">The last restore, if it lost more than a moment.</param>
 /// <param name="HasEvse">Whether a member has an EVSE on the ledger; null if all have.</param>
 internal sealed record CardNetwork(
     IReadOnlyCollection<CompanyId> Members, bool IsHeld = false,
-    DateTimeOffset? RestoredAt = null, Func<CompanyId, bool>? HasEvse = null);
+    DataLoss Loss = default, Func<CompanyId, bool>? HasEvse = null);
 
 /// <summary>Runs before and after each exchange of a list that allows a card offline.</summary>
 internal delegate Task CoverCards(CompanyId cpo, CancellationToken ct);
@@ -148,7 +149,7 @@ internal sealed class CardService : IAsyncDisposable
         LostBlocks lost = new(cpo, _database, Own, Sent, _calls, _log)
         {
             IsDue = network.IsHeld
-                || _wall.GetUtcNow() - network.RestoredAt < CardLimits.ComparedFor,
+                || network.Loss.IsWithin(CardLimits.ComparedFor, _wall.GetUtcNow()),
         };
         return new ListSender(cpo, Sent, lost, _calls, _wall, _log);
     });

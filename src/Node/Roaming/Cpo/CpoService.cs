@@ -45,14 +45,13 @@ internal sealed class CpoService
         LegUse legs = new(ledger, _book, pricing, submitter);
         _billing = new(
             ledger, options.CheckSigned, options.KeepSigned, _book, pricing, legs, submitter,
-            new(CpoLimits.SubmissionsMax), database.Gaps.LostBeforeMs, options.MayBeInvoiced);
+            new(CpoLimits.SubmissionsMax), database.Gaps.Possible, options.MayBeInvoiced);
         RemoteOrders orders = new(
             ledger, _stations, wall, options.UnusedPerEmspMax, Store, _book, pricing, checks,
             new HolderFinder(ledger, calls));
         StandingCovers covers = new(ledger, Store, _book, pricing, checks);
         Cards = new CardAuthorizer(ledger, calls, cards, wall, Store, pricing, checks, covers);
-        Reports = new ReportIntake(
-            ledger, wall, Store, _book, pricing, database.Gaps.All.Max(x => (long?)x.UntilMs));
+        Reports = new ReportIntake(ledger, wall, Store, _book, pricing, database.Gaps.Last);
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs, _billing);
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
         LegWatches watches = new(database.Database, ledger);
@@ -133,12 +132,12 @@ internal sealed class CpoService
 
     /// <summary>Adds the service's workers. A failure is a defect or a failed disk.</summary>
     /// <param name="tasks">Runs them.</param>
-    /// <param name="restoredAt">When a restore last lost sessions; null if none did.</param>
-    public void AddWorkers(Supervisor tasks, DateTimeOffset? restoredAt)
+    /// <param name="loss">The last restore, if it lost sessions.</param>
+    public void AddWorkers(Supervisor tasks, DataLoss loss)
     {
-        if (restoredAt is { } at)
+        if (loss != default)
         {
-            tasks.Add(_lost.CreateWorker(at));
+            tasks.Add(_lost.CreateWorker(loss));
         }
 
         tasks.Add(Worker.Loop("CPO database", WriteAsync));

@@ -19,15 +19,15 @@ internal sealed class LostSessions(
     private readonly HashSet<Digest> _awaitingStop = [];
 
     /// <summary>It also asks the members that appear while the node catches up.</summary>
-    public Worker CreateWorker(DateTimeOffset restoredAt) => new("lost sessions", async stop =>
+    public Worker CreateWorker(DataLoss loss) => new("lost sessions", async stop =>
     {
-        if (wall.GetUtcNow() - restoredAt > CpoLimits.LostSessionsAskedFor)
+        if (!loss.IsWithin(CpoLimits.LostSessionsAskedFor, wall.GetUtcNow()))
         {
             return Due.Done;
         }
 
         LedgerState state = ledger.State();
-        UnbilledCall call = new(state.Clock.ToLedger(new(restoredAt.ToUnixTimeMilliseconds())));
+        UnbilledCall call = new(loss.EndIn(state));
         foreach (CompanyId home in state.Members.Keys.Except([ledger.Self, .. _answered]))
         {
             if (await emsp.CallAsync(home, RoamingCalls.Unbilled, call, stop) is { } result)

@@ -11,14 +11,14 @@ namespace Tomada.Node.Roaming.Cpo;
 /// </summary>
 internal sealed class ReportIntake(
     HandlerLedger ledger, TimeProvider wall, CpoStore store, SessionBook book,
-    SessionPricing pricing, long? gapUntilMs)
+    SessionPricing pricing, DataLoss loss)
 {
     /// <summary>Stores a report. Returns null if too many sessions are open.</summary>
     public async Task<ReportReply?> ReportAsync(ReportRequest report)
     {
         bool willRepeat = report.WillRepeat == true;
         report = Bounded(report with { WillRepeat = null });
-        bool mayLackStop = LostStop.MayAffect(ledger.State(), report, gapUntilMs);
+        bool mayLackStop = LostStop.MayAffect(ledger.State(), report, loss);
         report = mayLackStop ? LostStop.AddDoubt(report) : report;
         Digest id = CpoSession.IdOf(report.Evse, report.Session.ToString());
         CpoSession? stored = await book.UpdateAsync(id, known =>

@@ -22,7 +22,7 @@ internal delegate Digest? KeepSignedValues(
 internal sealed class SessionBilling(
     HandlerLedger ledger, CheckSignedValues checkSigned, KeepSignedValues keepSigned,
     SessionBook book, SessionPricing pricing, LegUse legs, LedgerSubmitter submitter,
-    SemaphoreSlim slots, long? lostBeforeMs, Predicate<CpoSession>? mayBeInvoiced)
+    SemaphoreSlim slots, DataLoss loss, Predicate<CpoSession>? mayBeInvoiced)
 {
     private readonly EarlierReports _earlier = new(ledger);
 
@@ -130,7 +130,7 @@ internal sealed class SessionBilling(
             session.HasCause(HoldCode.ArchiveIncomplete) && ledger.Archive.HasGaps(state);
         return new CpoEvent.FactsChanged(
             state, pricing, pricing.OffersOf(state, session), lacksArchive,
-            new(() => book.ListWithWrittenOff(session), state.Clock.Factor), lostBeforeMs);
+            new(() => book.ListWithWrittenOff(session), state.Clock.Factor), loss);
     }
 
     /// <summary>Takes the next step on the ledger. Returns false if it must be retried.</summary>

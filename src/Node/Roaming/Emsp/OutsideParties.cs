@@ -1,4 +1,5 @@
 using Tomada.Charging;
+using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Primitives;
 
@@ -79,8 +80,8 @@ internal sealed class OutsideParties(
 
     /// <summary>Returns whether a session without a line may have got one that a restore has lost.
     /// Staff may have billed a session without a payer to a partner's card.</summary>
-    public bool MayBeInvoiced(CpoSession session, long lostBeforeMs) =>
-        ledger.State().MayPrecede(session.Start, lostBeforeMs)
+    public bool MayBeInvoiced(CpoSession session, DataLoss loss) =>
+        loss.MayInclude(ledger.State(), session.Start)
         && store.Read(rows => session switch
         {
             { Request: { } asked } when asked.Authorization != session.Grant?.Id =>

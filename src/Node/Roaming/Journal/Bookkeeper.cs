@@ -118,7 +118,7 @@ internal sealed class Bookkeeper(
 
     /// <summary>It changes with a restore, and when the history becomes complete.</summary>
     private static long ReasonOf(SessionSources records) =>
-        (2 * (records.LostBeforeMs ?? 0)) + (records.IsComplete ? 1 : 0);
+        (2 * (records.Loss.Id ?? 0)) + (records.IsComplete ? 1 : 0);
 
     private async Task StepAsync(Func<Task> step, CancellationToken ct)
     {

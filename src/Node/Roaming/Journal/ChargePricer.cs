@@ -64,7 +64,7 @@ internal sealed class ChargePricer(SessionSources sources)
             ? charge.StartedAt
             : sources.History.Trip(leg.Trip)?.Trip.ProposedAt
                 ?? new(Math.Max(0, charge.StartedAt.UnixMs - state.Rules.HorizonMs));
-        return state.MayPrecede(pinnedAt, sources.LostBeforeMs);
+        return sources.Loss.MayInclude(state, pinnedAt);
     }
 
     /// <summary>Returns null if the history lacks what the price depends on.</summary>

@@ -52,10 +52,10 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper)
         }
 
         LedgerState state = ledger.State();
-        return keeper.Sources.LostBeforeMs is { } lostMs
-            && state.MayPrecede(state.Genesis.Draft.Time, lostMs)
-            && month.First <= BillMonth.Of(state, state.Clock.ToLedger(new(lostMs))).First
-            && List(month).Any(each => state.MayPrecede(each.Item.StartedAt, lostMs));
+        DataLoss loss = keeper.Sources.Loss;
+        return loss.IsAfterGenesis(state)
+            && month.First <= BillMonth.Of(state, loss.EndIn(state)).First
+            && List(month).Any(each => loss.MayInclude(state, each.Item.StartedAt));
     }
 
     /// <summary>Reads a month's lines in the order of booking.</summary>

@@ -43,7 +43,7 @@ internal sealed class JournalFeed(Bookkeeper keeper, SessionSources sources)
     private string CursorOf(JournalLine line)
     {
         // After a loss of data, lines are booked again under other numbers.
-        string place = FormattableString.Invariant($"{sources.LostBeforeMs} {line.Id}");
+        string place = FormattableString.Invariant($"{sources.Loss.Id} {line.Id}");
         Digest check = Digest.Of(Encoding.UTF8.GetBytes(place));
         return FormattableString.Invariant($"{line.Number}-{check.ToShortString()}");
     }

@@ -107,7 +107,7 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
         List<JournalSum> counts =
             isSale && finder.IsRevoked(charge) ? [] : [.. JournalSum.Count(charge, role)];
         bool isRecovered = isSale
-            && sources.History.State.MayPrecede(charge.StartedAt, sources.LostBeforeMs)
+            && sources.Loss.MayInclude(sources.History.State, charge.StartedAt)
             && finder.IsOnlyOnLedger(charge);
         return rows =>
         {

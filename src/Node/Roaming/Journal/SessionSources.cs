@@ -1,4 +1,5 @@
 using Tomada.Charging;
+using Tomada.Ledger;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage;
@@ -23,8 +24,7 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
     /// <summary>The ad hoc sessions at the company's EVSEs.</summary>
     public CpoStore? Cpo { get; init; }
 
-    /// <summary>The wall time in Unix ms before which a restore may have lost records.</summary>
-    public long? LostBeforeMs { get; init; }
+    public DataLoss Loss { get; init; }
 
     public IReadOnlyList<DataGap> Gaps { get; init; } = [];
 

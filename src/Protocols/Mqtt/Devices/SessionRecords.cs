@@ -18,7 +18,7 @@ internal sealed class SessionRecords(
     {
         Emsp = emsp,
         Cpo = cpo,
-        LostBeforeMs = gaps.LostBeforeMs,
+        Loss = gaps.Possible,
         Gaps = gaps.All,
         TripsOf = tripsOf,
         NameOf = nameOf,

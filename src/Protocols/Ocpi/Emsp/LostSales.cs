@@ -17,9 +17,8 @@ internal sealed class LostSales(OcpiContext context, EmspService emsp)
 
     public async Task ListAsync(string connection, CancellationToken ct)
     {
-        if (context.RestoredAtMs is not { } restoredMs
-            || context.Clock.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(restoredMs)
-                > CpoLimits.LostSessionsAskedFor)
+        if (context.Loss.UntilMs is not { } restoredMs
+            || !context.Loss.IsWithin(CpoLimits.LostSessionsAskedFor, context.Clock.GetUtcNow()))
         {
             return;
         }

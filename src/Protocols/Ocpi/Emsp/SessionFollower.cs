@@ -230,7 +230,7 @@ internal sealed class SessionFollower(
     /// without cost would contradict that invoice.</summary>
     private bool MayBeInvoiced(DriverSession session, CpoSession? local) =>
         local?.State == CpoState.WrittenOff && session.Backend?.Payer is not null
-        && context.Ledger.State().MayPrecede(local.Start, context.RestoredAtMs);
+        && context.Loss.MayInclude(context.Ledger.State(), local.Start);
 
     private OwedCharge? FindLive(
         HistoryView history, OcpiConnection connection, DriverSession session, CpoSession? local,
@@ -253,7 +253,7 @@ internal sealed class SessionFollower(
     private void WarnIfRestored(SqliteConnection db, DriverSession session)
     {
         bool isOffLedger = session.Voucher is not null && session.Owner == context.Ledger.Self;
-        bool mayBeLost = context.Ledger.State().MayPrecede(session.CreatedAt, context.RestoredAtMs);
+        bool mayBeLost = context.Loss.MayInclude(context.Ledger.State(), session.CreatedAt);
         if (!isOffLedger || !mayBeLost)
         {
             return;

@@ -98,7 +98,7 @@ internal sealed class FeedPusher
             _context.PartyPlansOf(connection).Select(x => $"{x.Key}{x.Value?.Hash()}"));
         string prices = !connection.IsOwnBackend
             ? FormattableString.Invariant(
-                $"{_context.PlanOf(connection)?.Hash()}{_context.RestoredAtMs}{parties}")
+                $"{_context.PlanOf(connection)?.Hash()}{_context.Loss.Id}{parties}")
             : "";
         string setup = Digest.Of(Encoding.UTF8.GetBytes(string.Join(
             ' ', connection.Tokens.Outgoing, connection.Version, connection.IsHub, connection.Party,
@@ -146,7 +146,7 @@ internal sealed class FeedPusher
         row => TariffId.Parse(row.GetString(0)), self.Value,
         Math.Max(
             _context.Clock.GetUtcNow().ToUnixTimeSeconds(),
-            (_context.RestoredAtMs / 1_000) + LostAheadSeconds ?? 0));
+            (_context.Loss.UntilMs / 1_000) + LostAheadSeconds ?? 0));
 
     private IEnumerable<OcpiPartner> ReceiversOf(string module, CompanyId cpo, bool isPrivate) =>
         _context.Partners.All.Where(each =>

@@ -53,7 +53,7 @@ internal sealed class OcpiFeature(
         OcpiContext context = new(database, _chain, daily.Tasks, logger)
         {
             Plans = business.Emsp.Plans,
-            RestoredAtMs = store.Holds.Restore?.At.ToUnixTimeMilliseconds(),
+            Loss = store.Gaps.Last,
         };
         (SitesModule sites, ChargingModule charging, ReservationsModule reservations) =
             business.CreateCpoModules(context, IsConnected);

@@ -66,7 +66,7 @@ internal sealed class TestBank : IDisposable
         {
             Complete = (own, _) => own with
             {
-                RestoredAtMs = RestoredAtMs,
+                Loss = new(RestoredAtMs),
                 PayeeHold = PayeeHold,
                 ByHand = ByHand,
                 IsOutside = IsOutside,

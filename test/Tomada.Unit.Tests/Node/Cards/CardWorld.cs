@@ -95,7 +95,9 @@ internal sealed class CardWorld : IAsyncDisposable
             _services[name] = service = new CardService(
                 company, Directory.CreateDirectory(Path.Combine(_directory.Path, name)).FullName,
                 Calls.Join(company),
-                () => new([.. Members], false, RestoredAt, x => !WithoutEvse.Contains(x)),
+                () => new(
+                    [.. Members], false, new(RestoredAt?.ToUnixTimeMilliseconds()),
+                    x => !WithoutEvse.Contains(x)),
                 Wall, Log, cardsMax);
         }
 

@@ -90,12 +90,12 @@ public sealed class LostFileTests
         using TempDirectory data = new();
         using (NodeStore first = NodeHost.OpenStore(data.Path))
         {
-            Assert.Null(first.Gaps.LostBeforeMs);
+            Assert.Null(first.Gaps.Possible.UntilMs);
             DataCheckFeature.Run(first, setsAside: true, DateTimeOffset.UnixEpoch.AddSeconds(7));
         }
 
         using NodeStore store = NodeHost.OpenStore(data.Path);
-        Assert.Equal((7_000, null), (store.Gaps.LostBeforeMs, store.Holds.Restore));
+        Assert.Equal((7_000, null), (store.Gaps.Possible.UntilMs, store.Holds.Restore));
         Assert.Empty(store.Gaps.All);
     }
 

@@ -32,8 +32,8 @@ public sealed record OwnPayment(
     /// <summary>Whether the payer reported it again after it was found unpaid.</summary>
     public bool IsReportedAgain { get; init; }
 
-    /// <summary>The time of a restore from a backup that ran after the period closed.</summary>
-    public long? RestoredAtMs { get; init; }
+    /// <summary>A loss of data after the period closed.</summary>
+    public DataLoss Loss { get; init; }
 
     /// <summary>The hold that follows from what the payee has not paid.</summary>
     public PaymentHold? PayeeHold { get; init; }

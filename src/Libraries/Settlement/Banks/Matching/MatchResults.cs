@@ -200,7 +200,7 @@ public sealed record PaymentMatch(OwnPayment Own, MatchResult Result, Money Book
 
     /// <summary>Adds the orders, restores and holds. A release lasts until this changes.</summary>
     public string Situation => FormattableString.Invariant($"{Signs} {Orders.Length} ")
-        + Own.RestoredAtMs?.ToString(CultureInfo.InvariantCulture) + Own.PayeeHold;
+        + Own.Loss.Id?.ToString(CultureInfo.InvariantCulture) + Own.PayeeHold;
 
     /// <summary>Returns the transaction of <see cref="Step"/>, if it has one.</summary>
     public Body? ToBody() => Step switch

@@ -181,7 +181,7 @@ public static class PaymentMatching
             return PaymentHold.ReplacesOrdered;
         }
 
-        if (match.Own.RestoredAtMs is not null)
+        if (match.Own.Loss != default)
         {
             return PaymentHold.Restored;
         }
