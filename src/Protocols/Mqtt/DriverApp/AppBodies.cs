@@ -71,10 +71,26 @@ internal sealed record AppReceipt(
     public AppAmount? Original { get; init; }
 
     public AppRetail? Retail { get; init; }
+
+    /// <summary>Only a receipt that was requested by its ID has these.</summary>
+    public AppDetails? Details { get; init; }
 }
 
 /// <summary>The parts of a cost under a plan, in minor units.</summary>
 internal sealed record AppRetail(string Plan, long Energy, long Fees, long Tax);
+
+/// <summary>Explains a cost. All prices include tax, as they did before the start.</summary>
+/// <param name="Lines">The list prices. Empty under a plan.</param>
+/// <param name="Energy">The part of the cost that pays for energy, in minor units.</param>
+/// <param name="Tax">The tax in the cost, in minor units.</param>
+/// <param name="FeeReason">NO_SHOW, FREED, CANCELED or REPLACED.</param>
+/// <param name="FeeUntil">The time up to which a fee counts.</param>
+internal sealed record AppDetails(
+    AppLine[] Lines, long Energy, long Tax, string? FeeReason, string? FeeUntil);
+
+/// <summary>A priced line. Its quantity is in Wh or milliseconds.</summary>
+internal sealed record AppLine(
+    string Type, string? Reservation, long Billed, long PriceMicros, long CostMicros);
 
 /// <summary>The driver's prices by tariff. Without a plan, the public tariffs apply.</summary>
 internal sealed record AppPrices(string? Plan, AppTariff[] Items);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -62,6 +63,18 @@ internal sealed class Receipts(
 
     private object List(string driver, HttpRequest request)
     {
+        if (request.Query["ids"] is [{ } ids])
+        {
+            return new AppReceipts(
+                [
+                    .. from id in ids.Split(',').Take(DriverAppLimits.ListedMax)
+                       let receipt = Find(driver, id)
+                       where receipt is not null
+                       select receipt with { Id = id },
+                ],
+                [], false);
+        }
+
         if ((ReadTime(request, "from"), ReadTime(request, "until")) is not ({ } from, { } until))
         {
             return AppRejection.Invalid("Send 'from' and 'until' in Unix milliseconds.");
@@ -117,14 +130,18 @@ internal sealed class Receipts(
             return null;
         }
 
-        SessionDescriber describer = new(sources);
-        SessionRowAnswer? row = session is { Voucher: not null, HasStarted: true }
-            ? describer.Describe(session)
-            : (sources.History.Trip(leg.Trip) is { } trip ? describer.Describe(trip) : [])
-                .LastOrDefault(each => each.Kind != "PENALTY" && LegOf(each, sources) == leg);
-        if (row is not null)
+        ChargeFinder finder = new(sources);
+        RetiredTrip? trip = sources.History.Trip(leg.Trip);
+        CompanyCharge? charge = session is { Voucher: not null, HasStarted: true }
+            ? finder.Of(session)
+            : (trip is null ? [] : finder.Of(trip))
+                .LastOrDefault(each => each.Type != ChargeType.Penalty && each.Leg == leg);
+        if (charge is not null)
         {
-            return Describe(row, leg);
+            return Describe(new SessionDescriber(sources).Describe(charge), leg) with
+            {
+                Details = ReceiptDetails.Of(sources, charge, session, trip),
+            };
         }
 
         return session is { HasStarted: true } ? Describe(session) : null;

@@ -98,6 +98,15 @@ public sealed class RetailPlanTests : IAsyncDisposable
         await CreditFeeAsync();
         export = await ExportAsync();
 
+        // The trip's page reads its amounts from these receipts.
+        TripId trip = reserved.Leg.Trip;
+        JsonNode stops = await DriveAsync($"receipts?ids={trip}/1,{trip}/2,{trip}/3,zz");
+        Assert.Equal(
+            [(3_861, 3_861, 561, null), (1_170, 0, 170, "CANCELED")],
+            stops["items"]!.AsArray().Select(x => (
+                (int)AmountOf(x!["cost"]), (int)x["details"]!["energy"]!,
+                (int)x["details"]!["tax"]!, (string?)x["details"]!["feeReason"])));
+
         // The fee keeps its driver and its plan when the car's older trips are deleted.
         _emsp.Services.GetRequiredService<NodeStore>()
             .Write(db => db.Execute("DELETE FROM device_reservations"));
