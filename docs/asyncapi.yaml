@@ -1312,7 +1312,7 @@ operations:
     action: "send"
     channel:
       "$ref": "#/channels/request-trip"
-    summary: "Get a trip with its codes and itinerary."
+    summary: "Get a trip, or replace its itinerary."
     bindings:
       mqtt:
         qos: 1
@@ -2059,7 +2059,7 @@ components:
                 "$ref": "#/components/schemas/reply-late"
     request-trip:
       name: "request-trip"
-      summary: "Get a trip with its codes and itinerary."
+      summary: "Get a trip, or replace its itinerary."
       payload:
         allOf:
           -
@@ -7085,6 +7085,8 @@ components:
           type: "string"
           pattern: "^[0-9a-f]{64}$"
           description: "32 bytes in lower-case hexadecimal"
+        itinerary:
+          type: "object"
       required: ["trip"]
     reply-trip:
       type: "object"
@@ -7318,6 +7320,12 @@ components:
                     type: "string"
                     pattern: "^[0-9a-f]{64}$"
                     description: "32 bytes in lower-case hexadecimal"
+                  arrival:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
+                  reason:
+                    type: ["string","null"]
                 required: ["leg","evse","window","energyWh","tariff","priceCap","state"]
               minItems: 0
               maxItems: 16

@@ -373,6 +373,7 @@ export interface Requests {
   };
   trip: {
     trip: string;
+    itinerary?: object;
   };
 }
 
@@ -1196,6 +1197,8 @@ export interface Replies {
       };
       movedFrom?: string;
       plan?: string;
+      arrival?: string;
+      reason?: string;
     }[];
     itinerary?: object;
     snoozedUntil?: string;

@@ -33,7 +33,7 @@ internal sealed record DelayCall(LegId Leg, Timestamp Arrival, bool IsLost)
 /// <summary>
 /// Stores the arrivals that late drivers have reported. As eMSP it repeats each one until the CPO's
 /// node has stored it too. The latest arrival counts, so the order of calls does not matter.
-/// Thread-safe.
+/// It also records the own drivers' legs that a CPO has freed. Thread-safe.
 /// </summary>
 internal sealed class LegDelays
 {
@@ -47,7 +47,9 @@ internal sealed class LegDelays
 
     private readonly ConcurrentDictionary<LegId, Timestamp> _arrivals;
     private readonly ConcurrentDictionary<LegId, DelayCall> _untold = [];
-    private readonly ConcurrentDictionary<LegId, bool> _lost = [];
+
+    // The value is true if the leg was freed despite a reported delay.
+    private readonly ConcurrentDictionary<LegId, bool> _freed = [];
     private readonly Wakeup _wakeup = new();
     private readonly Database _database;
     private readonly HandlerLedger _ledger;
@@ -67,23 +69,26 @@ internal sealed class LegDelays
         calls.Handle(DelayCall.Call, (emsp, call, _) => ReceiveAsync(emsp, call));
     }
 
-    /// <summary>Raised when a new block shows that an own driver has lost a leg.</summary>
-    public event Action<LegId, LedgerState>? Lost;
+    /// <summary>Raised when a new block shows that a CPO has freed an own driver's leg.</summary>
+    public event Action<LegId, LedgerState>? Freed;
 
     public Timestamp? Find(LegId id) => _arrivals.TryGetValue(id, out Timestamp at) ? at : null;
 
     /// <summary>Returns whether a CPO has freed the EVSE of a driver who was still expected.
     /// </summary>
-    public bool IsLost(LegId id) => _lost.ContainsKey(id);
+    public bool IsLost(LegId id) => _freed.GetValueOrDefault(id);
 
-    /// <summary>Returns whether a leg is lost, and no other trip has taken its place.</summary>
-    public bool NeedsReplacement(LegId id) => IsLost(id) && !_database.Read(db => db.Select(
+    /// <summary>Returns whether a CPO has freed a leg that its driver had not canceled.</summary>
+    public bool IsFreed(LegId id) => _freed.ContainsKey(id);
+
+    /// <summary>Returns whether a leg is freed, and no other trip has taken its place.</summary>
+    public bool NeedsReplacement(LegId id) => IsFreed(id) && !_database.Read(db => db.Select(
         "SELECT replaced_by FROM leg_delays WHERE leg = ?1 AND replaced_by IS NOT NULL",
         row => new TripId(Digest.Parse(row.GetString(0))), $"{id}")).Any(trip =>
             _ledger.Archive.TryInclude(_ledger.State(), trip)?.Trips.GetValueOrDefault(trip)?.State
                 is not (null or TripState.Refused or TripState.Expired));
 
-    /// <summary>Stores which trip replaces a lost leg, because the ledger does not know that.
+    /// <summary>Stores which trip replaces a freed leg, because the ledger does not know that.
     /// </summary>
     public void Replace(LegId id, TripId by) => _database.Write(db => db.Execute(
         "UPDATE leg_delays SET replaced_by = ?2 WHERE leg = ?1", $"{id}", $"{by.Digest}"));
@@ -103,7 +108,7 @@ internal sealed class LegDelays
 
     /// <summary>Takes up a state whose blocks were not seen. Returns the lost legs.</summary>
     public List<LegId> Start(LedgerState state) => [.. _arrivals.Keys.Where(
-        id => Check(_ledger.Archive.TryInclude(state, id.Trip) ?? state, id))];
+        id => Check(_ledger.Archive.TryInclude(state, id.Trip) ?? state, id) && IsLost(id))];
 
     /// <summary>Takes the effects of each block in order.</summary>
     public void On(Effect effect, LedgerState after)
@@ -113,13 +118,25 @@ internal sealed class LegDelays
         {
             Forget([canceled]);
         }
-        else if (effect is LegEnded { Leg: var id } && Check(after, id))
+        else if (effect is LegEnded { Leg: var id })
         {
-            Lost?.Invoke(id, after);
+            // Without a reported delay, the driver was expected at the start of the window.
+            if (after.FindLeg(id) is { } leg && leg.GivenUpAt == after.Time && WasFreed(after, id))
+            {
+                _database.Write(db => Save(db, id, leg.Request.Window.From));
+            }
+
+            if (Check(after, id))
+            {
+                Freed?.Invoke(id, after);
+            }
         }
     }
 
     public Worker CreateWorker() => new("reported delays", StepAsync) { Wakeup = _wakeup };
+
+    private bool WasFreed(LedgerState state, LegId id) => state.Trips[id.Trip].Home == _ledger.Self
+        && DelayPolicy.WasFreedEarly(state, id, state.FindLeg(id)!.Request.Window.Until);
 
     private bool Check(LedgerState state, LegId id)
     {
@@ -130,12 +147,13 @@ internal sealed class LegDelays
         }
 
         bool isLost = DelayPolicy.WasFreedEarly(state, id, arrival);
-        if (isLost ? _lost.TryAdd(id, true) : leg.State == LegState.Confirmed)
+        bool isNews = WasFreed(state, id) && _freed.TryAdd(id, isLost);
+        if (isLost ? isNews : leg.State == LegState.Confirmed)
         {
             Tell(id);
         }
 
-        return isLost;
+        return IsFreed(id);
     }
 
     private void Tell(LegId id)
@@ -227,7 +245,7 @@ internal sealed class LegDelays
         {
             _arrivals.TryRemove(id, out _);
             _untold.TryRemove(id, out _);
-            _lost.TryRemove(id, out _);
+            _freed.TryRemove(id, out _);
         }
     }
 }

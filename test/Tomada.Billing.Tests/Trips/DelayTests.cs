@@ -6,6 +6,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Control;
+using Tomada.Node.DriverApp.Push;
 using Tomada.Node.Roaming;
 using Tomada.Primitives;
 using static Tomada.Billing.Tests.World.SimulatedNetwork;
@@ -57,6 +58,9 @@ public sealed class DelayTests : IAsyncDisposable
 
         await _network.CrashAsync(random.Next(2) == 0 ? CpoId : EmspId);
 
+        Assert.Equal(
+            Leg.Request.Window.From.Plus(TimeSpan.FromMinutes(minutes.Max())),
+            (await ShowAsync()).Arrival);
         Assert.Equal(minutes.Max() + 15, await FreeSoonestAsync());
         await _network.Time.PassAsync(60);
         Assert.Equal(Fee, Owed);
@@ -102,7 +106,7 @@ public sealed class DelayTests : IAsyncDisposable
         Assert.Equal((_leg, "NOT_USED", 0), (notice.Leg, notice.Reason, notice.Penalty.Amount));
         TripLegBody shown = await ShowAsync();
         Assert.NotEmpty(shown.Alternatives!.Value);
-        Assert.Equal(0, shown.Fee?.Amount ?? 0);
+        Assert.Equal((0, "NOT_USED"), (shown.Fee?.Amount ?? 0, shown.Reason));
 
         AlternativeBody other = notice.Alternatives[0];
         await ConfirmAsync(SendAsync(RequestOp.Replace, new ReplaceRequest(
@@ -114,6 +118,34 @@ public sealed class DelayTests : IAsyncDisposable
         _network.Calls.Reconnect(CpoId);
         await _network.Time.PassAsync(60);
         Assert.Equal((0, CreditReason.Delayed), (Owed, _network.Cpo.Store.FindCreditReason(_leg)));
+    }
+
+    [Theory]
+    [InlineData(false, "NO_SHOW")]
+    [InlineData(true, "NOT_USED")]
+    public async Task A_freed_stop_is_pushed_once_and_has_alternatives_until_it_is_replaced(
+        bool hasReported, string reason)
+    {
+        await ReserveAsync();
+        List<Notice> pushed = [];
+        _network.EmspNode.Services.Cpo.Delays.Freed +=
+            new NoticeSource(_network.EmspNode.Ledger, _ => s_car.Id, pushed.Add).TakeFreed;
+        _network.Calls.Cut(CpoId);
+        await (hasReported ? ReportAsync(40) : Task.CompletedTask);
+
+        Assert.Equal(15, await FreeSoonestAsync());
+        await _network.Time.PassAsync(60);
+        Assert.Equal($"#/trips/{_leg.Trip}", Assert.Single(pushed).Address);
+
+        await _network.CrashAsync(EmspId);
+        TripLegBody shown = await ShowAsync();
+        Assert.Equal(
+            (reason, null, hasReported),
+            (shown.Reason, shown.CanceledAt, shown.Arrival is not null));
+        AlternativeBody other = shown.Alternatives!.Value[0];
+        await ConfirmAsync(SendAsync(RequestOp.Replace, new ReplaceRequest(
+            _leg.Trip, [new(other.Evse, other.Window, other.EnergyWh)], Leg: _leg.Number)));
+        Assert.Null((await ShowAsync()).Alternatives);
     }
 
     [Fact]
@@ -128,7 +160,7 @@ public sealed class DelayTests : IAsyncDisposable
         await _network.Time.PassAsync(60);
 
         Assert.Empty(Notices);
-        Assert.Null((await ShowAsync()).Alternatives);
+        Assert.True(await ShowAsync() is { Alternatives: null, Reason: null });
 
         // The CPO does not take the eMSP's word that the leg was lost.
         await _network.Time.RunAsync(_network.Calls.Join(EmspId).CallAsync(
@@ -136,6 +168,29 @@ public sealed class DelayTests : IAsyncDisposable
             TimeSpan.FromSeconds(5), TestContext.Current.CancellationToken));
         await _network.Time.PassAsync(60);
         Assert.Equal(Fee, Owed);
+    }
+
+    [Fact]
+    public async Task A_new_itinerary_survives_a_restart_and_is_announced_to_the_car()
+    {
+        await ReserveAsync();
+        string? code = (await ShowAsync()).PlugCode;
+        int before = CountEvents();
+        foreach (string json in (string[])["""{"to":"Natal"}""", """{"to":"Maceió"}"""])
+        {
+            await AskAsync(RequestOp.Trip, new TripRequest(_leg.Trip, JsonElement.Parse(json)));
+        }
+
+        Assert.Equal(before + 2, CountEvents());
+        await _network.CrashAsync(EmspId);
+        TripReply trip =
+            Read<TripReply>(await AskAsync(RequestOp.Trip, new TripRequest(_leg.Trip)));
+        Assert.Equal(
+            ("Maceió", code),
+            (trip.Itinerary?.GetProperty("to").GetString(), trip.Legs[0].PlugCode));
+
+        int CountEvents() => _network.EmspNode.Broker!.Offline
+            .Count(each => each.Topic.EndsWith("event/reservation", StringComparison.Ordinal));
     }
 
     private static T Read<T>(Reply reply)

@@ -124,7 +124,7 @@ public static class DeviceContract
         Answer<CheckReply>(RequestOp.Check, s_car),
         Ask<LateRequest>(RequestOp.Late, s_car, "Find later times for the remaining stops."),
         Answer<LateReply>(RequestOp.Late, s_car),
-        Ask<TripRequest>(RequestOp.Trip, s_car, "Get a trip with its codes and itinerary."),
+        Ask<TripRequest>(RequestOp.Trip, s_car, "Get a trip, or replace its itinerary."),
         Answer<TripReply>(RequestOp.Trip, s_car),
         Ask<HistoryRequest>(RequestOp.History, s_car, "List the car's latest trips."),
         Answer<HistoryReply>(RequestOp.History, s_car),

@@ -9,11 +9,15 @@ namespace Tomada.DeviceApi;
 
 /// <summary>Asks for everything that a client needs to continue a trip.</summary>
 /// <param name="Trip">A trip of this car, as listed by request/history.</param>
-public sealed record TripRequest(TripId Trip) : IDeviceBody<TripRequest>
+/// <param name="Itinerary">Replaces the object that is stored with the trip. The car's other
+/// connections learn of that from event/reservation.</param>
+public sealed record TripRequest(TripId Trip, JsonElement? Itinerary = null)
+    : IDeviceBody<TripRequest>
 {
     public static JsonTypeInfo<TripRequest> Json => DeviceJson.Default.TripRequest;
 
-    public static BodyRules<TripRequest> Rules { get; } = new();
+    public static BodyRules<TripRequest> Rules { get; } =
+        new BodyRules<TripRequest>().Also(x => Itineraries.WhyNot(x.Itinerary));
 }
 
 /// <summary>A trip of this car.</summary>
@@ -21,7 +25,7 @@ public sealed record TripRequest(TripId Trip) : IDeviceBody<TripRequest>
 /// <param name="State">Its current state.</param>
 /// <param name="Request">The id of the request that reserved it.</param>
 /// <param name="Legs">In driving order. Empty once the trip has left the ledger's state.</param>
-/// <param name="Itinerary">The object that was sent with the reservation, if any.</param>
+/// <param name="Itinerary">The object that the car has stored with the trip, if any.</param>
 /// <param name="SnoozedUntil">The end of the latest snooze of a waiting trip.</param>
 public sealed record TripReply(
     TripId Trip,
@@ -50,11 +54,14 @@ public sealed record TripReply(
 /// <param name="CanceledAt">The time of a late cancellation. The leg stays CONFIRMED until the CPO
 /// releases it, and then becomes UNUSED.</param>
 /// <param name="Costs">As in reply/costs, until the leg ends.</param>
-/// <param name="Alternatives">Present if the CPO failed to honor the leg or its EVSE is not
-/// working, until the leg is replaced or its window ends. Empty if nothing nearby is free.</param>
-/// <param name="Fee">The fee that was billed for a no-show or a late cancellation.</param>
+/// <param name="Alternatives">Present if the leg has a reason or its EVSE is not working, until the
+/// leg is replaced or its window ends. Empty if nothing nearby is free.</param>
+/// <param name="Fee">The fee for a no-show or a late cancellation, before any credit.</param>
 /// <param name="MovedFrom">The EVSE that was reserved first, if the CPO moved the leg.</param>
 /// <param name="Plan">The version of the retail plan under which it was reserved, if any.</param>
+/// <param name="Arrival">The latest arrival that was reported, if it is a delay.</param>
+/// <param name="Reason">Why the CPO ended the leg: as in event/leg-broken, or NO_SHOW if it freed
+/// the EVSE of a driver who was overdue.</param>
 public sealed record TripLegBody(
     LegId Leg,
     EvseId Evse,
@@ -70,7 +77,9 @@ public sealed record TripLegBody(
     ImmutableArray<AlternativeBody>? Alternatives = null,
     Money? Fee = null,
     EvseId? MovedFrom = null,
-    Digest? Plan = null);
+    Digest? Plan = null,
+    Timestamp? Arrival = null,
+    string? Reason = null);
 
 /// <summary>The object that a client stores with a trip. The node does not interpret it.</summary>
 public static class Itineraries

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -155,6 +156,18 @@ public sealed class DeviceStore
 
     public void SetTrip(string device, MessageId id, TripId trip) =>
         Happen(ReservationRows.TripOf(device, id, trip));
+
+    public KeptReservation PutItinerary(KeptReservation old, JsonElement itinerary)
+    {
+        KeptReservation kept = old.With(itinerary);
+        string topic = EventTopic.Itinerary + kept.Request;
+        return _store.Write(connection =>
+        {
+            LogRows.Remove(connection, kept.Device, topic);
+            Happen(connection, new(kept.Device, topic, kept.Legs));
+            return kept;
+        });
+    }
 
     public KeptReservation? FindReservation(string device, MessageId id) =>
         _store.Read(connection => ReservationRows.Find(connection, device, id));

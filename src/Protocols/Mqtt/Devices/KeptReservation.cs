@@ -59,5 +59,13 @@ public sealed record KeptReservation(
         return Encoding.ASCII.GetBytes(string.Join('\n', lines.OfType<string>()));
     }
 
+    /// <summary>Replaces the itinerary. It comes first, because the last line has a meaning.
+    /// </summary>
+    internal KeptReservation With(JsonElement itinerary) => this with
+    {
+        Legs = [.. Itineraries.Encode(itinerary), .. Encoding.ASCII.GetBytes(string.Concat(
+            Lines.Where(line => !line.StartsWith(ItineraryStart)).Select(line => $"\n{line}")))],
+    };
+
     private string? Find(char start) => Array.Find(Lines, line => line.StartsWith(start));
 }

@@ -165,7 +165,14 @@ internal sealed class RequestHandler(
                 Send(message, op, Queries.Postpone(envelope.Id, message.From, late));
                 break;
             case RequestOp.Trip when message.TryRead(out TripRequest? trip):
-                Send(message, op, Queries.Describe(envelope.Id, message.From, trip.Trip));
+                Reply shown = Queries.Describe(envelope.Id, message.From, trip);
+                Send(message, op, shown);
+                if (shown.Ok && trip.Itinerary is not null
+                    && ledger.State().Trips.TryGetValue(trip.Trip, out Ledger.Trip? changed))
+                {
+                    trips.Tell(changed);
+                }
+
                 break;
             case RequestOp.Costs when message.TryRead(out CostsRequest? costs):
                 changes.On(message, costs);

@@ -57,7 +57,7 @@ internal sealed class DriverAppFeature(
         SessionRecords records = business.Records;
         NoticeSource notices = new(chain, records.CarOf, push.Enqueue);
         emsp.Progressed += notices.Take;
-        business.Cpo.Delays.Lost += notices.TakeLost;
+        business.Cpo.Delays.Freed += notices.TakeFreed;
         DriverAppService service = new(
             chain, registry, emsp, cards.Own, settings, reports, subscriptions, push, records,
             histories, ocpi.FindGuestUrl, clock, logger);

@@ -13,7 +13,7 @@ namespace Tomada.Node.Roaming.Emsp.Trips;
 /// </summary>
 /// <param name="ledger">The ledger.</param>
 /// <param name="unreachable">Returns the members whose nodes do not respond.</param>
-/// <param name="delays">Knows the legs that were freed despite a reported delay.</param>
+/// <param name="delays">Knows the legs that CPOs have freed.</param>
 internal sealed class TripService(
     HandlerLedger ledger, Func<ImmutableSortedSet<CompanyId>> unreachable, LegDelays delays)
 {

@@ -19,6 +19,7 @@ internal static class EventTopic
     public const string Transaction = "node/transaction/";
     public const string Reservation = "node/reservation/";
     public const string Trip = "node/trip/";
+    public const string Itinerary = "node/itinerary/";
     public const string End = "node/end/";
 
     /// <summary>The request that a topic names after its beginning.</summary>

@@ -30,11 +30,16 @@ internal static class ReservationRows
     /// <summary>Does what a row of the log says, when it is about a reservation.</summary>
     public static bool TryApply(SqliteConnection connection, LoggedMessage message)
     {
-        if (EventTopic.TryReadId(message.Topic, EventTopic.Reservation, out MessageId reserved))
+        bool isNew =
+            EventTopic.TryReadId(message.Topic, EventTopic.Reservation, out MessageId reserved);
+        if (isNew || EventTopic.TryReadId(message.Topic, EventTopic.Itinerary, out reserved))
         {
             connection.Execute(
-                "INSERT INTO device_reservations (device, id, bytes, sha256) "
-                + "VALUES (?1, ?2, ?3, ?4)",
+                isNew
+                    ? "INSERT INTO device_reservations (device, id, bytes, sha256) "
+                        + "VALUES (?1, ?2, ?3, ?4)"
+                    : "UPDATE device_reservations SET bytes = ?3, sha256 = ?4 "
+                        + "WHERE device = ?1 AND id = ?2",
                 message.Device, reserved.ToString(), message.Payload, RowHash.Of(
                     Table, KeyOf(message.Device, reserved), message.Payload));
             return true;
@@ -108,6 +113,7 @@ internal static class ReservationRows
             "DELETE FROM device_reservations WHERE device = ?1 AND id = ?2", device, id.ToString());
         LogRows.Remove(connection, device, EventTopic.Reservation + id);
         LogRows.Remove(connection, device, EventTopic.Trip + id);
+        LogRows.Remove(connection, device, EventTopic.Itinerary + id);
         LogRows.Remove(connection, device, EventTopic.End + id);
     }
 

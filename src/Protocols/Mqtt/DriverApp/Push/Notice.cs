@@ -15,6 +15,13 @@ internal sealed record Notice(
                 $"Sua reserva em {place} não poderá ser atendida. Toque para escolher outro "
                     + "carregador."]));
 
+    public static Notice FreedStop(string driver, string trip, string leg, string place) => new(
+        driver, $"lost/{leg}", $"#/trips/{trip}", t => (
+            t["Your charger was released", "Seu carregador foi liberado"],
+            t[$"The operator stopped waiting for you at {place}. Tap to choose another charger.",
+                $"A operadora deixou de esperar por você em {place}. Toque para escolher outro "
+                    + "carregador."]));
+
     public static Notice Moved(
         string driver, string trip, string move, string place, string charger) => new(
         driver, $"moved/{move}", $"#/trips/{trip}", t => (

@@ -31,8 +31,8 @@ internal sealed class NoticeSource(
         }
     }
 
-    public void TakeLost(LegId leg, LedgerState state) => SendStop(
-        state, leg, (driver, place) => Notice.LostStop(driver, $"{leg.Trip}", $"{leg}", place));
+    public void TakeFreed(LegId leg, LedgerState state) => SendStop(
+        state, leg, (driver, place) => Notice.FreedStop(driver, $"{leg.Trip}", $"{leg}", place));
 
     public void Take(Effect effect, LedgerState state)
     {
@@ -55,7 +55,8 @@ internal sealed class NoticeSource(
                     Notice.Served(driver, $"{trip}", place));
                 break;
             case LegBroken { Broken: { Reason: not BreakReason.NotUsed, Leg: var leg } }:
-                TakeLost(leg, state);
+                SendStop(state, leg, (driver, place) =>
+                    Notice.LostStop(driver, $"{leg.Trip}", $"{leg}", place));
                 break;
             case LegMoved { Leg: var leg, To: var evse }:
                 SendStop(state, leg, (driver, place) => Notice.Moved(

@@ -369,7 +369,7 @@ internal sealed class TripHandler(
         }
     }
 
-    private void Tell(Trip trip)
+    public void Tell(Trip trip)
     {
         if ((!_waiting.TryGetValue(trip.Id, out WaitingRequest? asked) || asked.IsNews(trip))
             && store.FindReservation(trip.Id) is { } kept

@@ -9,6 +9,7 @@ using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp.Trips;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Handlers.Trips;
 
@@ -76,14 +77,16 @@ internal sealed class TripQueries(
     }
 
     /// <summary>Returns a trip with its codes, but only to the car that reserved it.</summary>
-    public Reply Describe(MessageId id, DeviceAddress car, TripId asked)
+    public Reply Describe(MessageId id, DeviceAddress car, TripRequest request)
     {
+        TripId asked = request.Trip;
         if (store.FindReservation(asked) is not { } kept || kept.Device != car.User)
         {
             return Reply.Refused(
                 id, ReplyCode.NotFound, $"body.trip: {asked} does not belong to this car");
         }
 
+        kept = request.Itinerary is { } itinerary ? store.PutItinerary(kept, itinerary) : kept;
         LedgerState state = ledger.State();
         if (state.Trips.TryGetValue(asked, out Trip? trip))
         {
@@ -162,7 +165,7 @@ internal sealed class TripQueries(
             leg.State.ToString().ToUpperInvariant(),
             request.Connector,
             isUsable ? code : null,
-            delays.IsLost(id) ? null : leg.GivenUpAt,
+            delays.IsFreed(id) ? null : leg.GivenUpAt,
             TripCosts.IsOpen(leg) ? TripCosts.Of(state, now, trip, leg, plan) : null,
             NeedsAlternative(state, leg, now)
                 || (delays.NeedsReplacement(id) && now < request.Window.Until)
@@ -170,7 +173,12 @@ internal sealed class TripQueries(
                 : null,
             TripCosts.FeeOf(state, leg, plan, hasFee ? ended!.DriverTotal : null),
             leg.MovedFrom,
-            plan?.Version);
+            plan?.Version,
+            delays.Find(id) is var arrival && arrival > request.Window.From ? arrival : null,
+            leg.State == LegState.Broken ? EnumNames.UpperSnake($"{ended?.Reason}")
+                : delays.IsLost(id) ? "NOT_USED"
+                : delays.IsFreed(id) ? "NO_SHOW"
+                : null);
     }
 
     private static bool NeedsAlternative(LedgerState state, Leg leg, Timestamp now) =>
