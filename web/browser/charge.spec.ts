@@ -113,6 +113,15 @@ serviceWorkerTest('a driver scans a code, starts, follows and stops a charge at 
   await expect(figure(page, 'Cost')).toHaveText('R$2.98');
   await button(page, 'Done').click();
   await expect(page.getByRole('searchbox')).toBeVisible();
+
+  // An ended charge does not take over the app, and its card comes from the node.
+  await page.evaluate(() => localStorage.removeItem('tomada.charge.sessions'));
+  await page.reload();
+  const tab = page.getByRole('navigation').getByRole('link', { name: 'Charging', exact: true });
+  await expect(tab).toBeVisible();
+  await expect(page.getByRole('searchbox')).toBeVisible();
+  await tab.click();
+  await expect(figure(page, 'Cost')).toHaveText('R$2.98');
   await closeWithoutErrors(page, complaints);
 });
 

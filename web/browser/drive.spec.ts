@@ -1,5 +1,6 @@
 // The driver app on a phone: planning, reserving, changing and driving a trip.
 import type { Browser, Page } from '@playwright/test';
+import { localInput } from '../shared/zones';
 import { plugIn } from './cable';
 import { ask, tomada } from './control';
 import { firstContent, scriptBytes } from './measure';
@@ -137,6 +138,7 @@ serviceWorkerTest('a trip and its cancellation survive tabs, reloads, no signal 
       .toBeVisible();
     await context.setOffline(false);
     await expect(heading(page, 'Chargers nearby')).toBeAttached();
+    await expect(page.getByText('Your trip is canceled.')).toBeVisible();
     await tab(page, 'Activity');
     await page.getByRole('link', { name: /^Salvador → Recife.*Canceled/ }).click();
     expect((await legsOf(page, company)).map((each) => each.state))
@@ -181,8 +183,14 @@ test('a lost stop is replaced, extended and missed', async ({ page, companies })
   await ask(owner, '/transactions', {
     kind: 'BreakLeg', body: { break: { leg, evse, reason: 'FAULTED', at } },
   });
-  await expect(page.getByRole('alert')).toContainText('The operator canceled your reservation');
+  for (const name of ['Map', 'Plan', 'Activity', 'Account']) {
+    await tab(page, name);
+    await expect(page.getByRole('alert')).toContainText('The operator canceled your reservation');
+  }
+  await glance(page, 'an alert on another tab');
+  await page.getByRole('link', { name: 'View trip' }).click();
   await button(page, 'Choose another charger').click();
+  await expect(dialog(page).locator('label').first()).toContainText(/\d\d:\d\d/);
   const maximum = await fact(dialog(page), 'Maximum').innerText();
   await glance(page, 'other chargers');
   await button(page, 'Reserve this charger').click();
@@ -204,6 +212,44 @@ test('a lost stop is replaced, extended and missed', async ({ page, companies })
   await expect(next(page)).toHaveCount(0);
   await tab(page, 'Activity');
   await expect(page.getByRole('link', { name: /^Salvador → Alagoinhas.*Not used/ })).toBeVisible();
+});
+
+test('a double tap reserves once, and a second phone shows a delay and a longer stay', async ({
+  page, browser, companies: [company],
+}) => {
+  await signIn(page, company, 'trip-phones');
+  const other = await (await browser.newContext({ viewport, storageState: await page.context().storageState() }))
+    .newPage();
+  await other.goto(`${company.address}/drive`);
+  await fill(page, 'Aracaju', 'Recife');
+  const { ledgerNow } = await ask(company, '/status') as { ledgerNow: string };
+  await page.getByRole('combobox', { name: 'Departure' }).selectOption('date');
+  await page.getByLabel('Date and time')
+    .fill(new Date(Date.parse(ledgerNow) + 15 * 86_400_000).toISOString().slice(0, 16));
+  await button(page, 'Find routes').click();
+  await review(page);
+  // The dialog closes, and the second tap lands on the tab bar.
+  await button(page, /^Reserve \d/).dblclick({ delay: 50 });
+  await expect(next(page)).toBeVisible();
+  await expect(page).toHaveURL(/#\/trips\//);
+
+  const arrival = (each: Page) => each.getByText(/^Arrival .+ with \d+%$/);
+  const onTime = await arrival(other).innerText();
+  await button(page, 'I am running late').click();
+  await dialog(page).getByLabel('When will you arrive').selectOption({ index: 1 });
+  await button(dialog(page), /^(Report delay|Confirm change)$/).click();
+  const reported = await page.getByText(/^Delay reported/).innerText();
+  await expect(other.getByText(reported)).toBeVisible();
+  await expect(arrival(other)).not.toHaveText(onTime);
+  await expect(arrival(page)).toHaveText(await arrival(other).innerText());
+  await glance(other, 'a reported delay');
+
+  await button(next(page), 'Add time or energy').click();
+  await dialog(page).getByRole('radio').last().check();
+  await expect(dialog(page)).toContainText('if you then also change other stops');
+  await button(page, 'Confirm change').click();
+  await expect(button(other, 'Review changes')).toBeVisible();
+  await other.context().close();
 });
 
 test('a changed trip is checked and planned again, and one charger is reserved', async ({
@@ -495,11 +541,13 @@ test('a trip without any reservation stays on the phone', async ({ page, compani
   await expect(states(page)).toHaveText(['Completed']);
 });
 
-/** Gives the two chargers at Praia do Forte a tariff of their own, with every kind of fee. */
-async function publishFees(owner: Company, energyMicros: number): Promise<void> {
-  const id = 'br-aaa/with-fees';
+/** Gives some chargers a tariff of their own, with every kind of fee. A tax rate is added to its prices. */
+async function publishFees(
+  owner: Company, energyMicros: number, evses = 'br-aaa/praia-do-forte', vatMicros?: number,
+): Promise<void> {
+  const id = `${evses}-fees`;
   const { timeZones } = await ask(owner, '/tariffs') as { timeZones: string };
-  const price = (type: string, priceMicros: number) => ({ type, priceMicros, stepSize: 1 });
+  const price = (type: string, priceMicros: number) => ({ type, priceMicros, vatMicros, stepSize: 1 });
   const elements = [
     {
       components: [price('FLAT', 30_000_000)],
@@ -509,12 +557,12 @@ async function publishFees(owner: Company, energyMicros: number): Promise<void> 
   ];
   await ask(owner, '/transactions', {
     kind: 'PutOcpiTariff',
-    body: { id, tariff: { currency: 'BRL', taxIncluded: 'YES', elements, timeZones } },
+    body: { id, tariff: { currency: 'BRL', taxIncluded: vatMicros ? 'NO' : 'YES', elements, timeZones } },
   });
   const published =
-    await ask(owner, '/published') as { kind: string; body: { location?: string } }[];
+    await ask(owner, '/published') as { kind: string; body: { evse?: string } }[];
   for (const { kind, body } of published) {
-    if (kind === 'PutEvse' && body.location === 'br-aaa/praia-do-forte') {
+    if (kind === 'PutEvse' && body.evse?.startsWith(evses)) {
       await ask(owner, '/transactions', { kind, body: { ...body, tariff: id } });
     }
   }
@@ -545,4 +593,67 @@ test('a driver sees every fee, and a new price stops the reservation', async ({
   await untilCaughtUp(company, owner);
   await button(page, 'Reserve 1 stop').click();
   await expect(page.getByRole('alert')).toContainText('The operator has changed the price.');
+});
+
+test('a freed stop is replaced, and its fee is the one on its receipt', async ({
+  page, companies: [company, , owner],
+}) => {
+  const location = 'br-ccc/caruaru-br-232';
+  await publishFees(owner, 2_190_000, location, 100_000);
+  await untilCaughtUp(company, owner);
+  await signIn(page, company, 'trip-freed');
+  await page.goto(`${company.address}/drive#/location/${location}`);
+  await button(page, 'Reserve for later').click();
+  const now = async () => (await ask(owner, '/status') as { ledgerNow: string }).ledgerNow;
+  const fromMs = (Math.floor(Date.parse(await now()) / 3_600_000) + 4) * 3_600_000;
+  await dialog(page).getByLabel('Start').fill(localInput(fromMs, 'America/Recife'));
+  await dialog(page).locator('select').last().selectOption('720');
+  await button(dialog(page), 'Reserve').click();
+  await expect(fact(next(page), 'No-show fee')).toHaveText('R$33.00');
+  const [{ leg, evse } = { leg: '', evse: '' }] = await legsOf(page, company);
+
+  await tab(page, 'Map');
+  await expect.poll(async () => Date.parse(await now())).toBeGreaterThan(fromMs + 20 * 60_000);
+  await ask(owner, '/no-shows', { evse });
+  await expect(page.getByRole('alert')).toContainText('The operator released your charger');
+  await tab(page, 'Trip');
+  const stops = page.getByRole('list', { name: 'Stops' });
+  await expect(stops).toContainText('Fee billed: R$33.00');
+  await glance(page, 'a freed stop');
+  await button(page, 'Choose another charger').click();
+  await button(page, 'Reserve this charger').click();
+  await expect(states(page)).toHaveText(['Reserved']);
+  await expect(stops).toContainText('Fee billed: R$33.00');
+
+  await ask(owner, '/transactions', {
+    kind: 'CreditCdr', body: { session: leg },
+  });
+  await expect(stops).toContainText('Fee of R$33.00 refunded');
+  await stops.getByRole('link', { name: 'Receipt' }).first().click();
+  const receipt = page.getByRole('article');
+  await expect(receipt).toContainText('You had not arrived, so the operator released the charger');
+  await expect(receipt).toContainText(/No-show fee\s*R\$33\.00\s*Refund\s*-R\$33\.00\s*Total\s*R\$0\.00/);
+  await glance(page, 'the receipt of a fee');
+});
+
+test('a receipt at the own provider has the price that the start showed', async ({
+  page, companies: [, , company],
+}) => {
+  const evse = 'br-ccc/maragogi-al-101-1';
+  await publishFees(company, 2_190_000, evse, 100_000);
+  await signIn(page, company, 'trip-own');
+  await page.goto(`${company.address}/drive#/charge/${evse}`);
+  await expect(page.getByText('R$2.409/kWh')).toBeVisible();
+  await button(page, 'Start charging').click();
+  await expect(heading(page, 'Plug in your car')).toBeVisible();
+  const car = await plugIn(company, evse);
+  try {
+    car.draw(2000, 11_000);
+    await expect(page.getByText('2.0 kWh', { exact: true })).toBeVisible();
+  } finally {
+    car.unplug();
+  }
+  await page.getByRole('link', { name: 'View receipt' }).click();
+  await expect(page.getByRole('region', { name: 'Price details' })).toContainText('2 kWh × R$2.409/kWh');
+  await glance(page, 'a receipt with tax');
 });

@@ -6,7 +6,7 @@
   import User from '@lucide/svelte/icons/user';
   import Zap from '@lucide/svelte/icons/zap';
   import { wallMs, when } from '../shared/reader';
-  import { address } from '../shared/router';
+  import { address, go } from '../shared/router';
   import Lazy from '../shared/ui/Lazy.svelte';
   import Shell from '../shared/ui/Shell.svelte';
   import { company } from './account/company.svelte';
@@ -20,9 +20,10 @@
   import Connection from './parts/Connection.svelte';
   import Activity from './trips/Activity.svelte';
   import ActivityTabs from './trips/ActivityTabs.svelte';
+  import Alerts from './trips/Alerts.svelte';
   import { hasUsedReservation } from './trips/changes';
   import { watchCheck } from './trips/check.svelte';
-  import { isActive, sessionsOf } from './trips/model';
+  import { activeOf, rootOf, sessionsOf } from './trips/model';
   import Requests from './trips/Requests.svelte';
   import { trips } from './trips/store.svelte';
   import Trip from './trips/Trip.svelte';
@@ -35,12 +36,22 @@
     driver.credential !== null && driver.state !== 'refused' && view !== 'link' && view !== 'pair');
 
   const journeys = $derived(trips.journeys(driver.now($wallMs)));
-  const active = $derived(journeys.find((each) => isActive(each.status)));
-  /** The trip's page shows its own charges. Any other charge comes first. */
-  const home = $derived.by(() => {
-    const isElsewhere = [...sessions.waiting, ...sessions.charges]
-      .some((each) => !sessionsOf(active?.stops ?? []).includes(idOf(each)));
-    return isElsewhere ? 'charging' : active ? 'trip' : 'map';
+  const active = $derived(activeOf(journeys, driver.now($wallMs)));
+  /** The trip's page shows its own charges. Any other charge has a tab of its own. */
+  const charges = $derived(
+    sessions.shown($wallMs).filter((each) => !sessionsOf(active?.stops ?? []).includes(idOf(each))));
+  const isCharging = $derived(charges.some((each) => !('ended' in each && each.ended)));
+  const home = $derived(isCharging ? 'charging' : active ? 'trip' : 'map');
+  /** The tabs that exist only for a time. */
+  const current = $derived([
+    ...(active ? ['trip'] as const : []), ...(charges.length > 0 ? ['charging'] as const : []),
+  ]);
+
+  // The charge gets its own address, so that its result stays on the screen when it ends.
+  $effect(() => {
+    if (isSignedIn && view === '' && isCharging) {
+      go('#/charging', { replace: true });
+    }
   });
 
   // The check cancels a reservation that an ad hoc session has used, whichever page is open.
@@ -54,14 +65,15 @@
     if (view === 'trips') {
       return id === '' ? 'activity' : 'trips';
     }
-    return view === 'car' ? 'account' : pages.find((each) => each === view) ?? home;
+    return view === 'car' ? 'account' : [...pages, ...current].find((each) => each === view) ?? home;
   });
+  const shown = $derived(page === 'trip' ? active?.trip.id : page === 'trips' ? rootOf(id, trips.all)?.id : undefined);
   const tab = $derived.by(() => {
     switch (page) {
       case 'location': case 'charge': case 'scan':
         return 'map';
       case 'trips':
-        return home === 'trip' && id === active?.trip.id ? 'trip' : 'activity';
+        return active && shown === active.trip.id ? 'trip' : 'activity';
       case 'receipts':
         return 'activity';
       default:
@@ -74,8 +86,8 @@
     trip: Car, charging: Zap, map: MapIcon, plan: Route, activity: History, account: User,
   };
   const nav = $derived(isSignedIn
-    ? [...new Set([home, 'map', 'plan', 'activity', 'account'] as const)].map((name) => ({
-      href: name === home && name !== 'map' ? '#/' : `#/${name}`,
+    ? ([...current, 'map', 'plan', 'activity', 'account'] as const).map((name) => ({
+      href: `#/${name}`,
       label: $t(`tab.${name}`),
       icon: icons[name],
       isCurrent: name === tab,
@@ -109,7 +121,7 @@
   {#if !isSignedIn}
     <Lazy script={signIn}>{#snippet children(Page)}{#key $address}<Page />{/key}{/snippet}</Lazy>
   {:else}
-    <div class={['notices', { fill }]}><Connection /><Requests /></div>
+    <div class={['notices', { fill }]}><Connection /><Alerts {journeys} {shown} /><Requests /></div>
     {#if page === 'map'}<Nearby />
     {:else if page === 'charging'}<ActiveCharge />
     {:else if page === 'trip' && active}{#key active.trip.id}<Trip journey={active} />{/key}

@@ -14,6 +14,11 @@ export const Limits = {
   tripsKept: 30,
   /** How often the alternatives for a charger that is out of service are refreshed. */
   problemRefreshMs: 30_000,
+  /** How often a trip's page reads its receipts. */
+  receiptsPeriodMs: 15_000,
+  /** A second tap within this time and distance belongs to a double tap. */
+  doubleTapMs: 500,
+  doubleTapPx: 32,
   /** The check of a changed trip counts as impossible after this long, and is repeated this often. */
   checkTimeoutMs: 15_000,
   checkPeriodMs: 60_000,

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Printer from '@lucide/svelte/icons/printer';
-  import { exactEnergy, money, short, visible } from '../../shared/format';
+  import { exactEnergy, money, visible } from '../../shared/format';
   import { language } from '../../shared/reader';
   import { resource } from '../../shared/resource.svelte';
   import { link } from '../../shared/router';
@@ -14,6 +14,7 @@
   import { call } from './api';
   import Breakdown from './Breakdown.svelte';
   import { company } from './company.svelte';
+  import { referenceOf } from './receiptRows';
   import { t } from './receipts.texts';
   import ReportFault from './ReportFault.svelte';
 
@@ -28,7 +29,8 @@
 
 <Loaded from={found}>
   {#snippet children(receipt)}
-    {const { place, state, cdr, cost, retail, isFee } = $derived(receipt)}
+    {const { place, state, cdr, cost, retail, isFee, details } = $derived(receipt)}
+    {const reason = $derived([`why.${details?.feeReason ?? ''}`].find(t.has))}
     {const zone = $derived(zoneOf(place))}
     <article class="card stack">
       <div class="head">
@@ -38,9 +40,10 @@
         {#if place.address}<p class="soft">{visible(place.address)}</p>{/if}
       </div>
       {#if state !== 'BILLED'}<p class="note">{$t(cost ? `how.${state}` : 'how.checking', names)}</p>{/if}
+      {#if reason}<p>{$t(reason, { time: $datedMoment(details?.feeUntil ?? '', zone) })}</p>{/if}
       <dl class="facts">
         {#if !isFee}<dt>{$t('energy')}</dt><dd>{exactEnergy(receipt.energyWh, $language)}</dd>{/if}
-        <dt>{$t('start')}</dt><dd>{$datedMoment(receipt.from, zone)}</dd>
+        <dt>{$t(isFee ? 'reservedFrom' : 'start')}</dt><dd>{$datedMoment(receipt.from, zone)}</dd>
         {#if state !== 'CHARGING' && !isFee}<dt>{$t('end')}</dt><dd>{$datedMoment(receipt.until, zone)}</dd>{/if}
         <dt>{$t('operator')}</dt><dd>{visible(place.operator)}</dd>
         {#if place.label}<dt>{$t('charger')}</dt><dd>{visible(place.label)}</dd>{/if}
@@ -50,7 +53,7 @@
         {#if retail}<dt>{$t('plan')}</dt><dd>{visible(retail.plan)}</dd>{/if}
         <dt>{$t('reference')}</dt>
         <dd>
-          <span class="mono">{short(receipt.id)}</span>
+          <span class="mono">{referenceOf(receipt.id)}</span>
           <Copy value={cdr ?? receipt.id} what={$t('reference')} />
         </dd>
       </dl>

@@ -1,6 +1,7 @@
 // The node's routes for a driver's own data. They use the credential of the MQTT connection.
 import { get } from 'svelte/store';
 import { HttpError, request, textOf, type Fetch } from '../../shared/http';
+import type { BilledLine } from '../../shared/priceLines';
 import type { Tariff } from '../../shared/prices';
 import { driver } from '../driver.svelte';
 import type { Credential } from './enroll';
@@ -43,8 +44,9 @@ export interface Receipt {
   cost?: Amount;
   /** The cost before a refund. */
   original?: Amount;
-  /** The parts of the cost under a plan, in minor units. */
-  retail?: { plan: string; energy: number; fees: number; tax: number };
+  retail?: { plan: string };
+  /** A month's list lacks them. All prices include tax, and the amounts are in minor units. */
+  details?: { lines: BilledLine[]; energy: number; tax: number; feeReason?: string; feeUntil?: string };
   /** Whether it is the fee for a no-show or a late cancellation. */
   isFee?: boolean;
   state: 'CHARGING' | 'PENDING' | 'BILLED' | 'DISPUTED' | 'CREDITED';

@@ -7,7 +7,7 @@
   import { energy, exactEnergy, money, power, share } from '../../shared/format';
   import { duration } from '../../shared/prices';
   import { language, wallMs, when } from '../../shared/reader';
-  import { link } from '../../shared/router';
+  import { go, link } from '../../shared/router';
   import Dialog from '../../shared/ui/Dialog.svelte';
   import type { Reply } from '../contract';
   import { driver } from '../driver.svelte';
@@ -106,9 +106,9 @@
   {#if phase === 'ended'}
     <div class="grid" style:--column="8rem">
       <a class="button large" href={link(['receipts', ...idOf(session).split('/')])}>{$t('receipt')}</a>
-      <button type="button" class="button primary large" onclick={() => sessions.dismiss(session)}>
-        {$t('done')}
-      </button>
+      {#if heading === 'h1'}
+        <button type="button" class="button primary large" onclick={() => go('#/')}>{$t('done')}</button>
+      {/if}
     </div>
   {:else}
     {#if isPending && driver.state !== 'online'}

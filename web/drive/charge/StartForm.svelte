@@ -68,7 +68,7 @@
 
   function replied({ ok, code }: Reply) {
     hasFailed = code === 'UNAVAILABLE';
-    if (ok && sessions.isShown && location.hash.startsWith('#/charge/')) {
+    if (ok && sessions.shown(Date.now()).length > 0 && location.hash.startsWith('#/charge/')) {
       go('#/');
     } else {
       loaded.refresh();

@@ -33,6 +33,8 @@ export const ChargeLimits = {
   startTimeoutMs: 35_000,
   /** A charger waits this much ledger time for the car; with a fast clock, at least one minute. */
   plugInMs: 5 * 60_000,
+  /** The result of a charge is shown for this much ledger time. After that, it is under Receipts. */
+  endedShownMs: 15 * 60_000,
   /** A reservation starts on a multiple of this time; by default, an hour from now. */
   gridMs: 5 * 60_000,
   reserveAheadMs: 3_600_000,

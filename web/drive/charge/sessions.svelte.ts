@@ -5,26 +5,27 @@ import { idOf, type Progress, type SessionId, type StartRequest, type Waiting } 
 import { ChargeLimits } from './limits';
 import { load, save } from './storage';
 
-const none = {
-  charges: [] as Progress[], recent: [] as Progress[], waiting: [] as Waiting[], stopped: [] as string[],
-};
+const none = { recent: [] as Progress[], waiting: [] as Waiting[], stopped: [] as string[] };
 
 class Sessions {
-  /** `charges` has the running ones, and ended ones until the driver dismisses them. */
   private state = $state.raw(load('sessions', none));
   /** Counts local changes, so that a list that was requested before one cannot undo it. */
   private changes = 0;
   /** The EVSE of the start that waits for its reply. */
   private starting = '';
 
-  /** The latest sessions, including dismissed ones. */
+  /** The latest sessions, the newest first. */
   readonly recent = $derived(this.state.recent);
-  readonly charges = $derived(this.state.charges);
-  readonly running = $derived(this.charges.filter((each) => !each.ended));
+  readonly running = $derived(this.recent.filter((each) => !each.ended));
   /** Remote starts that wait for the car. */
   readonly waiting = $derived(this.state.waiting);
-  /** Whether ActiveCharge has anything to show. */
-  readonly isShown = $derived(this.charges.length + this.waiting.length > 0);
+
+  /** Returns the current charges, or else the last one if it has just ended. */
+  shown(wallMs: number): (Progress | Waiting)[] {
+    const current = [...this.waiting, ...this.running];
+    const sinceMs = driver.now(wallMs) - ledgerMs(ChargeLimits.endedShownMs);
+    return current.length > 0 ? current : this.recent.slice(0, 1).filter(({ at }) => Date.parse(at) > sinceMs);
+  }
 
   /** Follows the node's events. Call it once. */
   start(): void {
@@ -34,7 +35,7 @@ class Sessions {
     driver.on('price', refresh);
     driver.on('signOut', () => this.update(none));
     document.addEventListener('visibilitychange', refresh);
-    setInterval(() => this.isShown && refresh(), ChargeLimits.sessionsPeriodMs);
+    setInterval(() => this.shown(Date.now()).length > 0 && refresh(), ChargeLimits.sessionsPeriodMs);
     refresh();
   }
 
@@ -48,10 +49,7 @@ class Sessions {
       const requestedAt = new Date(driver.now(Date.now())).toISOString();
       const others = this.waiting.filter((each) => each.evse !== request.evse);
       this.changes++;
-      this.update({
-        charges: this.running,
-        waiting: [{ ...reply.body, evse: request.evse, requestedAt }, ...others],
-      });
+      this.update({ waiting: [{ ...reply.body, evse: request.evse, requestedAt }, ...others] });
     } else if (!reply.ok) {
       // A start that was not confirmed in time may still have reached the charger.
       void this.read();
@@ -85,19 +83,12 @@ class Sessions {
     return charge.stopping === true || this.state.stopped.includes(idOf(charge));
   }
 
-  /** Removes an ended charge or an unused start from the screen. */
-  dismiss(session: SessionId): void {
-    const isOther = (each: SessionId) => idOf(each) !== idOf(session);
-    this.update({ charges: this.charges.filter(isOther), waiting: this.waiting.filter(isOther) });
-  }
-
   private async read(): Promise<void> {
     const before = this.changes;
     const { body } = await driver.ask('sessions', {});
     if (!body) {
       return;
     }
-    this.update({ recent: body.sessions });
     body.sessions.forEach((each) => this.take(each));
     if (before !== this.changes) {
       return;
@@ -110,16 +101,16 @@ class Sessions {
     const unused = (body.waiting ?? [])
       .map((each) => ({ ...each, isUnconfirmed: unconfirmed.has(idOf(each)) }))
       .filter((each) => !each.isUnconfirmed || each.evse !== this.starting)
-      .filter((start) => !this.charges.some((each) => idOf(each) === idOf(start)));
+      .filter((start) => !this.recent.some((each) => idOf(each) === idOf(start)));
     this.update({
-      charges: this.charges.filter((each) => listed.has(idOf(each))),
+      recent: this.recent.filter((each) => listed.has(idOf(each))),
       waiting: [...unused, ...reserved],
     });
   }
 
   private take(progress: Progress): void {
     const id = idOf(progress);
-    const known = this.charges.find((each) => idOf(each) === id);
+    const known = this.recent.find((each) => idOf(each) === id);
     const isSame = known?.startedAt === progress.startedAt;
     const isLate = isSame && !progress.ended && (known.ended || progress.at < known.at);
     const isSilent = driver.now(Date.now()) - Date.parse(progress.at) > ChargeLimits.silenceMaxMs;
@@ -129,14 +120,9 @@ class Sessions {
     if (isLate) {
       return;
     }
-    const older = this.recent.filter((each) => idOf(each) !== id || each.startedAt !== progress.startedAt);
-    this.update({ recent: isSilent && !progress.ended ? older : [progress, ...older] });
-    if (progress.ended && !known && !start) {
-      return;
-    }
-    const others = this.charges.filter((each) => each !== known);
+    const others = this.recent.filter((each) => idOf(each) !== id);
     this.update({
-      charges: (isSilent ? others : [progress, ...others])
+      recent: (isSilent && !progress.ended ? others : [progress, ...others])
         .sort((a, b) => b.startedAt.localeCompare(a.startedAt)),
       waiting: this.waiting.filter((each) => each !== start),
       stopped: this.state.stopped.filter((each) => each !== id || !progress.ended),
@@ -149,8 +135,10 @@ class Sessions {
   }
 }
 
+/** With a fast clock, a person still gets a fifth of the time. */
+const ledgerMs = (ms: number): number => ms * Math.max(1, (driver.clock?.factor ?? 1) / 5);
+
 /** Returns how long a charger waits for the car, in ledger time. */
-export const plugInMs = (): number =>
-  Math.max(ChargeLimits.plugInMs, 60_000 * (driver.clock?.factor ?? 1));
+export const plugInMs = (): number => ledgerMs(ChargeLimits.plugInMs);
 
 export const sessions = new Sessions();

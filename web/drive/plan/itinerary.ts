@@ -68,8 +68,8 @@ export function distinct(plans: readonly Plan[]): Plan[] {
   return plans.filter((plan, i) => plans.findIndex((each) => keyOf(each) === keyOf(plan)) === i);
 }
 
-/** Room for the legs that a new plan releases, and the trip that it ends. */
-const releasesBytes = 1_300;
+/** Room for the legs that a new plan releases, the trip that it ends, and later notes. */
+const spareBytes = 2_500;
 
 /** The node escapes these characters as \uXXXX. */
 const bytesOf = (value: object) =>
@@ -118,6 +118,6 @@ export function itineraryOf(
     { route, stops, unreserved },
     { route: bare, stops, unreserved },
     { route: bare, stops: stops.map((each) => ({ ...each, others: undefined })), unreserved },
-  ].find((each) => bytesOf(each) <= Limits.itineraryBytesMax - releasesBytes)
+  ].find((each) => bytesOf(each) <= Limits.itineraryBytesMax - spareBytes)
     ?? { route: bare, stops: [], unreserved };
 }

@@ -8,12 +8,13 @@ import { distinct, itineraryOf, legsOf, swapped, totalsOf } from '../plan/itiner
 import { rejectionText } from '../rejections';
 import { Stored } from '../stored.svelte';
 import {
-  changesOf, checkOf, hasUsedReservation, isChanged, leftWith, moveOf, replacing, stillHolds,
+  changesOf, checkOf, compareOptions, hasUsedReservation, isChanged, leftWith, moveOf, replacing, stillHolds,
 } from '../trips/changes';
-import { cancellationText } from '../trips/format';
+import { cancellationText, period } from '../trips/format';
 import { arrivalsAt, isAtRisk, lateStops } from '../trips/late';
 import {
-  journeyOf, journeysOf, merge, nextStop, statusOf, withRecord, type Stop, type Trip, usefulLimits,
+  activeOf, alertsOf, journeyOf, journeysOf, merge, nextStop, receiptIdsOf, statusOf, withRecord, type Stop,
+  type Trip, usefulLimits,
 } from '../trips/model';
 import { withVisits, type Charge } from '../trips/visits';
 
@@ -82,6 +83,10 @@ describe('a delay', () => {
     expect([planned, reported].map((each) => arrivalsAt(each, at(9))[3])).toEqual([iso(12), iso(14)]);
   });
 
+  test('that another device has reported is not asked about again', () => {
+    expect([first, { ...first, arrival: iso(12) }].map((each) => isAtRisk(each, at(10)))).toEqual([true, false]);
+  });
+
   test('is not confirmed after its fee has risen', () => {
     const move = { leg: 'a/1', action: 'MOVE', fee: brl(5), noShowFee: brl(9) } as const;
     const fresh = [{}, { fee: brl(4) }, { fee: brl(6) }, { noShowFee: brl(10) }, { leg: 'a/2' }];
@@ -97,6 +102,9 @@ describe('a stop', () => {
     [{}, 11, 'unused'],
     [{ canceledAt: iso(9) }, 9, 'canceled'],
     [{ state: 'UNUSED', canceledAt: iso(9) }, 11, 'canceled'],
+    [{ state: 'UNUSED', reason: 'NO_SHOW', alternatives: [] }, 10, 'problem'],
+    [{ state: 'UNUSED', reason: 'NO_SHOW' }, 11, 'unused'],
+    [{ state: 'UNUSED', reason: 'NOT_USED' }, 11, 'failed'],
     [{ state: 'BROKEN', alternatives: [] }, 9, 'problem'],
     [{ state: 'BROKEN', alternatives: [] }, 11, 'failed'],
     [{ state: 'CHARGING' }, 11, 'charging'],
@@ -110,6 +118,10 @@ describe('a stop', () => {
     // A delay has moved the first stop, and extended the second.
     const extended = stop('a/2', 9, { window: { from: iso(9), until: iso(12) } });
     expect(nextStop([stop('b/1', 10), extended], at(9))?.leg).toBe('b/1');
+  });
+
+  test('has two times that no line break can separate', () => {
+    expect(get(period)(hour(10), 'UTC')).toContain('10:00\u2060–\u206011:00');
   });
 
   test('names its late fee even while cancellation is free', () => {
@@ -133,11 +145,25 @@ describe('a trip', () => {
     expect(shown(broken, replacement)).toEqual([['reserved', 'b/1', 'a/2']]);
   });
 
-  test('still shows a replaced stop that cost a fee, but not as a no-show', () => {
-    const late = trip('a', [stop('a/1', 10, { state: 'UNUSED', fee: brl(500) })]);
-    expect(shown(late, replacement)).toEqual([['reserved', 'a/1', 'b/1']]);
-    expect(journeyOf(late, [late, replacement], at(12)).stops.map((each) => statusOf(each, at(12)))[0])
-      .toBe('moved');
+  test('lists a stop that was moved twice once, with the receipts of all three reservations', () => {
+    const late = trip('a', [stop('a/1', 10, { state: 'UNUSED' })]);
+    const moved = { ...replacement, legs: [stop('b/1', 11, { state: 'UNUSED' })] };
+    const used = trip('c', [stop('c/1', 12, { state: 'FULFILLED' })], { within: { trip: 'b', leg: 1 } });
+    expect(journeyOf(late, [late, moved, used], at(14)).stops.map(receiptIdsOf)).toEqual([['a/1', 'b/1', 'c/1']]);
+  });
+
+  test('keeps the fee of a stop at which the driver then charges ad hoc', () => {
+    const { stops } = visited(trip('a', [stop('a/1', 10, { state: 'UNUSED' })]), [session(10)]);
+    expect(stops.map(receiptIdsOf)).toEqual([['a/1', 's10']]);
+  });
+
+  test('raises an alert for a stop that is broken, freed or moved, while it lies ahead', () => {
+    const troubled = trip('a', [
+      stop('a/1', 10, { state: 'BROKEN', alternatives: [] }), stop('a/2', 11, { state: 'UNUSED', alternatives: [] }),
+      stop('a/3', 12, { movedFrom: 'br-bbb/two' }), stop('a/4', 13),
+    ]);
+    expect([9, 13].map((now) => alertsOf(visited(troubled, [], now), at(now)).map(({ leg }) => leg)))
+      .toEqual([['a/1', 'a/2', 'a/3'], []]);
   });
 
   test.each<[string, Partial<Stop>[]]>([
@@ -156,24 +182,30 @@ describe('a trip', () => {
       .toEqual([['reserved', '10/1'], ['reserved', '14/1'], ['unused', '7/1'], ['unused', '5/1']]);
   });
 
-  test('loses its code and alarm, but not its price, with the node\'s next reply', () => {
+  test('loses its code and alarm, but not its energy, with the node\'s next reply', () => {
     const known = trip('a', [
-      stop('a/1', 10, { plugCode: 'X', alternatives: [], price: brl(7), chargedWh: 3 }),
+      stop('a/1', 10, { plugCode: 'X', alternatives: [], chargedWh: 3 }),
     ]);
     const legs = [stop('a/1', 10, { state: 'FULFILLED' })];
     const merged =
       merge(known, { trip: 'a', state: 'COMPLETED', request: 'r', legs, itinerary: {} });
-    expect(merged.legs).toEqual([{ ...legs[0], price: brl(7), chargedWh: 3 }]);
+    expect(merged.legs).toEqual([{ ...legs[0], chargedWh: 3 }]);
     expect(merged.itinerary).toBeUndefined();
   });
 
   test('that left the ledger is rebuilt from the public record', () => {
     const empty = merge(undefined, { trip: 'a', state: 'COMPLETED', request: 'r', legs: [] });
     const done = stop('a/1', 10, { state: 'FULFILLED' });
-    expect(withRecord(empty, [{ ...done, cdr: { energyWh: 3 }, price: brl(7) }], true).legs)
-      .toEqual([{ ...done, price: brl(7), chargedWh: 3 }]);
     const atListPrice = { total: brl(100), energyWh: 3 };
-    expect(withRecord(empty, [{ ...done, cdr: atListPrice }], true).legs[0]?.price).toBeUndefined();
+    expect(withRecord(empty, [{ ...done, cdr: atListPrice }], true).legs).toEqual([{ ...done, chargedWh: 3 }]);
+  });
+
+  test('gets what the driver entered on another device from its itinerary', () => {
+    const notes = { 'a/1': { stayUntil: iso(12) } };
+    const merged = merge(undefined, {
+      trip: 'a', state: 'CONFIRMED', request: 'r', legs: [stop('a/1', 10)], itinerary: { stops: [], notes },
+    });
+    expect(visited(merged, []).stops[0]?.note).toEqual(notes['a/1']);
   });
 });
 
@@ -231,6 +263,30 @@ describe('a change', () => {
     expect([[], [session(10, { leg: 'a/1' })]]
       .map((charges) => checkOf(visited(reported, charges), at(10))?.request.stops[1]?.arrival))
       .toEqual([iso(13), undefined]);
+  });
+
+  test('starts from the arrival that the node has for the next stop, and lets the others follow', () => {
+    const delayed = root([{ arrival: iso(11) }, { arrival: iso(13) }]);
+    expect(isChanged(journey(delayed), at(9))).toBe(true);
+    expect([[], [session(10, { leg: 'a/1' })]].map((charges) =>
+      checkOf(visited(delayed, charges), at(10))?.request.stops.map((each) => each.arrival)))
+      .toEqual([[iso(11), undefined, undefined], [undefined, undefined, undefined]]);
+  });
+
+  test.each([[14, 17, true], [14, 19, false], [16, 19, true], [16, 21, false]])(
+    'keeps the Trip tab after a last charge at %i:00, at %i:00: %s', (last, now, isShown) => {
+      const done = root([0, 1, 2].map(() => ({ state: 'FULFILLED' })));
+      done.itinerary!.stops[2]!.arrival = iso(14);
+      expect(activeOf([visited(done, [session(last, { leg: 'a/3' })], now)], at(now)) !== undefined).toBe(isShown);
+    });
+
+  test('offers the earliest of the chargers that fit first', () => {
+    const option = (from: number, more = {}) => ({
+      swap: { stop: shownStop('a/1', 10), by: { ...by, window: hour(from) } },
+      checked: { asked: [], stops: [], ...more },
+    });
+    const options = [option(12), option(10, { problem: { reason: 'LATE', stop: 1 } }), option(11)];
+    expect(options.sort(compareOptions).map(({ swap }) => swap.by.window)).toEqual([11, 12, 10].map(hour));
   });
 
   test('follows an ad hoc session from its end, however early it was', () => {

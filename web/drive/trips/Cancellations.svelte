@@ -1,9 +1,8 @@
 <script lang="ts">
   // Reservations that are about to be canceled, with their fees.
   import { wallMs } from '../../shared/reader';
-  import { period } from '../../shared/zones';
   import { driver } from '../driver.svelte';
-  import { cancellationText } from './format';
+  import { cancellationText, period } from './format';
   import type { ShownStop } from './model';
   import { spotOf, zoneOf } from './places';
   import { t } from './trips.texts';

@@ -2,10 +2,10 @@
   // One change to a reservation, with everything that it can cost.
   import { money } from '../../shared/format';
   import { language } from '../../shared/reader';
-  import { period } from '../../shared/zones';
   import type { Change } from './changes';
   import Charger from './Charger.svelte';
   import Facts from './Facts.svelte';
+  import { period } from './format';
   import Offer from './Offer.svelte';
   import { siteOf, spotOf, zoneOf } from './places';
   import type { Terms } from './terms';

@@ -12,7 +12,7 @@
     ? [
       network.ownerOf(evse),
       $t('charger', { label: visible(network.labelOf(evse)) }),
-      power(Math.max(...found.connectors.map((each) => each.maxPowerW)), $language),
+      power(Math.max(...found.connectors.map((each) => each.maxPowerW)), $language).replace(' ', '\u00a0'),
     ]
     : []);
 </script>

@@ -2,10 +2,9 @@
   // The terms of one stop, the same before and after it is reserved.
   import { energy, money } from '../../shared/format';
   import { language, wallMs } from '../../shared/reader';
-  import { period } from '../../shared/zones';
   import type { Money, Window } from '../contract';
   import { driver } from '../driver.svelte';
-  import { cancellationText, percent } from './format';
+  import { cancellationText, percent, period } from './format';
   import { t } from './trips.texts';
 
   interface Props {

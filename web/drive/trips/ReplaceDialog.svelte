@@ -5,12 +5,14 @@
   import { language } from '../../shared/reader';
   import { resource } from '../../shared/resource.svelte';
   import ChangeDialog from './ChangeDialog.svelte';
-  import { rankOf, type Swap } from './changes';
+  import { compareOptions, windowOf, type Swap } from './changes';
   import Charger from './Charger.svelte';
   import { check } from './check.svelte';
+  import { duration, period } from './format';
+  import { expectedMs } from './late';
   import type { Journey } from './model';
   import Options from './Options.svelte';
-  import { spotOf } from './places';
+  import { spotOf, zoneOf } from './places';
   import { t } from './trips.texts';
 
   const { journey, swaps, close }: { journey: Journey; swaps: Swap[]; close: () => void } = $props();
@@ -24,7 +26,7 @@
       const n = checked?.changes?.filter(({ leg }) => leg !== swap.stop.leg).length ?? 0;
       found.push({ swap, checked, n });
     }
-    return found.sort((one, other) => rankOf(one.checked) - rankOf(other.checked));
+    return found.sort(compareOptions);
   }));
 
   let chosen = $state(0);
@@ -39,9 +41,14 @@
 >
   {#if loaded.data}
     <Options label={$t('replace')} items={loaded.data} bind:chosen>
-      {#snippet children({ swap: { by }, checked, n })}
+      {#snippet children(option)}
+        {const { swap: { stop, by }, checked, n } = $derived(option)}
+        {const window = $derived(windowOf(option))}
+        {const laterMs = $derived(Date.parse(window.from) - Math.max(expectedMs(stop), Date.parse(stop.window.from)))}
         <strong>{spotOf(by).name}</strong>
         <Charger evse={by.evse} />
+        <span>{$period(window, zoneOf(by))}</span>
+        {#if laterMs > 0}<span class="small">{$t('replace.later', { time: duration(laterMs) })}</span>{/if}
         <!-- eslint-disable-next-line @typescript-eslint/no-unsafe-in -- ESLint cannot infer a snippet's types. -->
         {#if 'distanceM' in by && by.distanceM > 0}
           <span class="soft small">{$t('away', { distance: formatDistance(by.distanceM, $language) })}</span>

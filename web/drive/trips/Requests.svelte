@@ -1,5 +1,5 @@
 <script lang="ts">
-  // Pending and rejected orders. They are shown on every page, so a reload cannot hide them.
+  // Pending, canceled and rejected orders. They are shown on every page, so a reload cannot hide them.
   import { onMount } from 'svelte';
   import { address, go, link } from '../../shared/router';
   import { driver } from '../driver.svelte';
@@ -30,6 +30,8 @@
       open(reply.body.trip);
     }
   }));
+
+  onMount(() => address.subscribe(() => (trips.canceled = '')));
 
   function wait({ order }: Result) {
     trips.place('reserve', { legs: [], ...order.body, wait: {} });
@@ -66,6 +68,13 @@
     {#if driver.state !== 'online'}{$t('pending.offline')}{/if}
   </p>
 {/each}
+
+{#if trips.canceled && kinds.length === 0}
+  <p class="note good" role="status" {@attach reveal}>
+    <strong>{$t('canceled')}</strong>
+    {#if $address.parts[0] !== 'trips'}<a href={link(['trips', trips.canceled])}>{$t('view')}</a>{/if}
+  </p>
+{/if}
 
 {#if rejection}
   {const { order, reply } = $derived(rejection)}

@@ -3,10 +3,11 @@
   import { energy, money } from '../../shared/format';
   import { language } from '../../shared/reader';
   import Badge from '../../shared/ui/Badge.svelte';
-  import { moment, period } from '../../shared/zones';
-  import { percent } from './format';
-  import { isActive, tones, type ShownStop, type Status } from './model';
-  import { spotOf, zoneOf } from './places';
+  import { moment } from '../../shared/zones';
+  import type { Receipt } from '../account/api';
+  import { percent, period } from './format';
+  import { isActive, receiptIdsOf, tones, type ShownStop, type Status } from './model';
+  import { siteOf, spotOf, zoneOf } from './places';
   import { t } from './trips.texts';
 
   interface Props {
@@ -14,9 +15,26 @@
     number: number;
     status: Status;
     targetPermille: number | undefined;
+    /** Those of the whole trip. */
+    receipts: Receipt[];
     children: Snippet;
   }
-  const { stop, number, status, targetPermille, children }: Props = $props();
+  const { stop, number, status, targetPermille, receipts, children }: Props = $props();
+
+  const own = $derived(receiptIdsOf(stop).flatMap((id) => receipts.find((each) => each.id === id) ?? []));
+
+  function describe({ cost, original, energyWh, state, isFee, details }: Receipt): string {
+    const values = { energy: energy(energyWh, $language), price: cost ? money(cost, $language) : '—' };
+    if (!isFee) {
+      return $t(state === 'PENDING' || state === 'CHARGING' ? 'billed.pending' : 'billed', values);
+    }
+    return original && cost?.amount === 0
+      ? $t('billed.refunded', { price: money(original, $language) })
+      : $t(details?.feeReason === 'REPLACED' ? 'billed.moved' : 'billed.fee', values);
+  }
+
+  const mayBeCredited = ({ cost, details, place }: Receipt) => details?.feeReason === 'REPLACED'
+    && cost?.amount !== 0 && isActive(status) && siteOf(place.evse) === siteOf(stop.evse);
 </script>
 
 <li class={{ ended: !isActive(status) }}>
@@ -34,24 +52,16 @@
     {#if isActive(status) && targetPermille !== undefined}
       <p>{$t('target')} {percent(targetPermille)}</p>
     {/if}
-    {#if stop.price}
-      <p>
-        {$t('billed', {
-          energy: energy(stop.chargedWh ?? 0, $language),
-          price: money(stop.price, $language),
-        })}
-        · <a href="#/receipts/{stop.leg}">{$t('receipt')}</a>
-      </p>
-    {:else if stop.visit?.ended && stop.visit.sessions.at(-1) !== stop.leg}
-      <p>
-        {energy(stop.visit.energyWh, $language)}
-        · <a href="#/receipts/{stop.visit.sessions.at(-1)}">{$t('receipt')}</a>
-      </p>
-    {:else if stop.fee && stop.fee.amount > 0}
-      <p>{$t(stop.isMoved ? 'billed.moved' : 'billed.fee', { price: money(stop.fee, $language) })}</p>
-    {:else if stop.state === 'CANCELED' && !stop.canceledAt}
-      <p>{$t('billed.nothing')}</p>
-    {/if}
+    {#each own as receipt (receipt.id)}
+      <p>{describe(receipt)} · <a href="#/receipts/{receipt.id}">{$t('receipt')}</a></p>
+      {#if mayBeCredited(receipt)}<p class="soft small">{$t('change.credited')}</p>{/if}
+    {:else}
+      {#if stop.visit?.ended}
+        <p>{energy(stop.visit.energyWh, $language)}</p>
+      {:else if stop.state === 'CANCELED' && !stop.canceledAt}
+        <p>{$t('billed.nothing')}</p>
+      {/if}
+    {/each}
     {@render children()}
   </div>
 </li>

@@ -1,11 +1,12 @@
 <script lang="ts">
   import { visible } from '../../shared/format';
   import { wallMs } from '../../shared/reader';
+  import { resource } from '../../shared/resource.svelte';
   import { link } from '../../shared/router';
   import Badge from '../../shared/ui/Badge.svelte';
   import Lazy from '../../shared/ui/Lazy.svelte';
   import PageHeader from '../../shared/ui/PageHeader.svelte';
-  import { moment, period } from '../../shared/zones';
+  import { hour, moment } from '../../shared/zones';
   import ActiveCharge from '../charge/ActiveCharge.svelte';
   import { idOf } from '../charge/contract';
   import { sessions } from '../charge/sessions.svelte';
@@ -14,15 +15,16 @@
   import { Limits } from '../limits';
   import { network } from '../network.svelte';
   import { planner } from '../plan/planner.svelte';
+  import { alertText } from './alerts';
   import CancelDialog from './CancelDialog.svelte';
-  import { isChanged } from './changes';
+  import { isChanged, reportedArrival } from './changes';
   import Charger from './Charger.svelte';
   import { watchCheck } from './check.svelte';
-  import { percent } from './format';
+  import { percent, period } from './format';
   import { isAtRisk, lateStops } from './late';
   import {
-    isActive, isOpen, isReserved, nextStop, replacementsOf, sessionsOf, statusOf, tones, tripOf,
-    type Journey, type ShownStop,
+    alertsOf, isActive, isOnLastDrive, isOpen, lastUsed, nextStop, receiptIdsOf, replacementsOf, sessionsOf,
+    statusOf, tones, tripOf, type Journey, type ShownStop,
   } from './model';
   import Navigate from './Navigate.svelte';
   import Outlook from './Outlook.svelte';
@@ -64,11 +66,10 @@
     stops.find((each) => typeof dialog === 'object' && each.leg === dialog?.leg));
   const wasChanged = $derived(isChanged(journey, now));
   // A driver who has canceled the last stop may still be going to the destination.
-  const isOnLastDrive = $derived(
-    (status === 'completed' || status === 'partial') && now < Date.parse(route?.arrival ?? ''));
+  const isArriving = $derived(isOnLastDrive(journey, now));
   // A replaced stop is listed only if a new plan has taken over the rest of the trip.
   const isAhead = $derived(stops.every((each) => each.state !== 'REPLACED')
-    && (isActive(status) || isOnLastDrive));
+    && (isActive(status) || isArriving));
   const needsCheck = $derived(
     route !== undefined && wasChanged && isAhead && problems.length === 0 && !isBusy);
   const checked = watchCheck(() => (needsCheck ? journey : undefined), { preview: false });
@@ -81,15 +82,14 @@
     (route?.path ?? []).map(([latitude, longitude]) => ({ latitude, longitude })),
   ));
 
-  // No event announces that a charger works again, or that its alternatives have changed.
-  const troubled = $derived([...new Set(problems.map(tripOf))].join());
-  $effect(() => {
-    const ids = troubled === '' ? [] : troubled.split(',');
-    const timer = setInterval(
-      () => driver.state === 'online' && ids.forEach((id) => void trips.refresh(id)),
-      Limits.problemRefreshMs);
-    return () => clearInterval(timer);
-  });
+  // No event announces a fee or a credit.
+  const id = $derived(trip.id);
+  const receiptIds = $derived(stops.flatMap(receiptIdsOf).join());
+  resource(async (signal) => {
+    if (receiptIds !== '' && driver.state === 'online') {
+      await trips.readReceipts(id, receiptIds, signal);
+    }
+  }, Limits.receiptsPeriodMs);
 
   async function change(kind: Change, stop: ShownStop) {
     // Offers come from the node. A cancellation also works offline.
@@ -139,11 +139,14 @@
     <Outlook {journey} checked={checked()} />
   {/if}
 
-  {#each stops.filter((each) => each.movedFrom && isReserved(each, now)) as stop (stop.leg)}
-    <p class="note" role="status">
-      {$t('moved', { place: spotOf(stop).name, label: visible(network.labelOf(stop.evse)) })}
-    </p>
+  {#each alertsOf(journey, now).filter((each) => !problems.includes(each)) as stop (stop.leg)}
+    <p class="note" role="status">{$alertText(stop)}</p>
   {/each}
+
+  {const reported = $derived(next && !isStarted ? reportedArrival(next, lastUsed(stops), true) : undefined)}
+  {#if reported && Date.parse(reported) > now}
+    <p role="status">{$t('late.reported', { time: $hour(reported, zoneOf(next)) })}</p>
+  {/if}
 
   {#if atRisk}
     <div class="note stack">
@@ -168,11 +171,7 @@
 
     {#each problems as stop (stop.leg)}
       <div class="note bad stack" role="alert">
-        <strong>
-          {$t(stop.state === 'CONFIRMED' ? 'problem.down' : 'problem.failed', {
-            place: spotOf(stop).name,
-          })}
-        </strong>
+        <strong>{$alertText(stop)}</strong>
         {#if replacementsOf(stop, now).length === 0}
           <p>{$t('problem.none')}</p>
           <button type="button" class="button" onclick={() => planner.resume(journey)}>
@@ -227,7 +226,7 @@
       </section>
     {:else}
       {@render notices()}
-      {#if route && isOnLastDrive}
+      {#if route && isArriving}
         {const label = $derived($t('navigate.end', { place: visible(route.to.name) }))}
         <Navigate place={route.to} {label} isPrimary />
       {/if}
@@ -240,7 +239,13 @@
     <h2>{$t('stops')}</h2>
     <ol aria-label={$t('stops')}>
       {#each stops as stop, i (stop.leg)}
-        <StopRow {stop} number={i + 1} status={statusOf(stop, now)} targetPermille={targetAt(stop)}>
+        <StopRow
+          {stop}
+          number={i + 1}
+          status={statusOf(stop, now)}
+          targetPermille={targetAt(stop)}
+          receipts={trip.receipts ?? []}
+        >
           {#if stop.leg !== next?.leg && open.includes(stop)}
             <details>
               <summary>{$t('details')}</summary>

@@ -1,6 +1,7 @@
 // What a change means for the rest of a trip. Nothing here does any IO.
 import type { Alternative, CheckReply, Leg, OtherStop, PlanRequest, Sent, StopChange } from '../contract';
 import { Limits } from '../limits';
+import { delayedUntil } from './late';
 import {
   batteryOf, isHeld, isOpen, isReserved, isUsed, lastUsed, lossFactor, numberOf, statusOf, tripOf,
   type Itinerary, type Journey, type Planned, type ShownStop,
@@ -34,7 +35,7 @@ export interface Checked extends CheckReply {
 /** Whether the arrival that was planned may no longer be true. */
 export const isChanged = ({ trip, stops }: Journey, nowMs: number) => stops.some((stop) => {
   const { until, energyWh } = stop.planned?.reserved ?? { ...stop, ...stop.window };
-  return tripOf(stop) !== trip.id || stop.isExtended === true || stop.note?.late !== undefined
+  return tripOf(stop) !== trip.id || stop.isExtended === true || delayedUntil(stop) !== undefined
     || until !== stop.window.until || energyWh !== stop.energyWh
     || ['problem', 'completed', 'failed', 'unused', 'canceled'].includes(statusOf(stop, nowMs))
     || stop.visit?.ended === true;
@@ -84,12 +85,14 @@ export function leftWith(stop: ShownStop, request: PlanRequest | undefined): num
   return isAsPlanned ? to : Math.min(1000, from + addedPermille);
 }
 
-/** Returns the arrival that the driver has reported, unless she has charged since. */
-export function reportedArrival(stop: ShownStop, used: ShownStop | undefined): string | undefined {
+/**
+ * Returns the arrival that the driver has reported, unless she has charged since. The node also
+ * computes arrivals at later stops, but those must keep following the car.
+ */
+export function reportedArrival(stop: ShownStop, used: ShownStop | undefined, isNext: boolean): string | undefined {
   const late = stop.note?.late;
-  return isUsed(stop) || Date.parse(used?.visit?.at ?? '') > Date.parse(late?.at ?? '')
-    ? undefined
-    : late?.arrival;
+  const isOutdated = late ? Date.parse(used?.visit?.at ?? '') > Date.parse(late.at) : used !== undefined || !isNext;
+  return isUsed(stop) || isOutdated ? undefined : delayedUntil(stop);
 }
 
 type Intent = Sent<'check'>['stops'][number];
@@ -134,9 +137,9 @@ export function checkOf({ trip, stops }: Journey, nowMs: number, { swap, delay }
   const named = [used, swap?.stop, ...delay?.stops ?? []].map((each) => each?.leg);
   const asked = stops.slice(used ? stops.indexOf(used) : 0)
     .filter((each) => named.includes(each.leg) || isOpen(each, nowMs));
-  const intents = asked.flatMap((stop) => {
+  const intents = asked.flatMap((stop, i) => {
     const intent = intentOf(stop, request, nowMs);
-    const arrival = stop.leg === delay?.stops[0]?.leg ? delay.arrival : reportedArrival(stop, used);
+    const arrival = stop.leg === delay?.stops[0]?.leg ? delay.arrival : reportedArrival(stop, used, i === 0);
     const instead = stop.leg === swap?.stop.leg ? swap.by.evse : undefined;
     return intent ? { ...intent, ...(arrival && { arrival }), ...(instead && { instead }) } : [];
   });
@@ -200,9 +203,21 @@ export function moveOf({ stop, planned }: Change, to: Leg, spot: Pick<Planned, '
   return { ...within, legs: [to], itinerary };
 }
 
-/** Orders changes: those that can be driven come first, and those that cannot come last. */
-export const rankOf = (checked: Checked | null) =>
-  checked?.problem ? (checked.arrival ? 2 : 3) : checked ? 0 : 1;
+/** A charger for a stop, and what the node found for it. */
+export interface Option {
+  swap: Swap;
+  checked: Checked | null;
+}
+
+/** Returns the window that an option would reserve. */
+export const windowOf = ({ swap: { stop, by }, checked }: Option) =>
+  checked?.changes?.find(({ leg, action }) => leg === stop.leg && action === 'MOVE')?.to?.window ?? by.window;
+
+const rankOf = ({ checked }: Option) => checked?.problem ? (checked.arrival ? 2 : 3) : checked ? 0 : 1;
+
+/** Orders options: those that can be driven come first, and among equals the earliest. */
+export const compareOptions = (one: Option, other: Option) =>
+  rankOf(one) - rankOf(other) || Date.parse(windowOf(one).from) - Date.parse(windowOf(other).from);
 
 /**
  * Returns what request/replace names, and the legs to cancel after its confirmation. The ledger

@@ -46,7 +46,7 @@ export function watchCheck(
   journey: () => Journey | undefined, { preview = true } = {},
 ): () => Checked | null | undefined {
   const key = $derived(JSON.stringify([driver.state, journey()?.stops.map((stop) => [
-    stop.leg, stop.evse, stop.window, stop.energyWh, stop.chargedWh, stop.note,
+    stop.leg, stop.evse, stop.window, stop.energyWh, stop.chargedWh, stop.note, stop.arrival,
     stop.visit?.ended && stop.visit, statusOf(stop, driver.now(Date.now())),
   ])]));
   const loaded = resource(async () => {

@@ -1,13 +1,17 @@
 import { derived } from 'svelte/store';
 import { money } from '../../shared/format';
 import { language } from '../../shared/reader';
-import { moment } from '../../shared/zones';
-import type { Money } from '../contract';
+import { moment, period as plainPeriod } from '../../shared/zones';
+import type { Money, Window } from '../contract';
 import { t } from './trips.texts';
 
 /** Amounts in different currencies are listed, and never added. */
 export const amounts = derived(language, ($language) => (totals: readonly Money[]) =>
   totals.map((each) => money(each, $language)).join(' + '));
+
+/** A window whose two times stay on one line. */
+export const period = derived(plainPeriod, ($period) => (window: Window, zone?: string) =>
+  $period(window, zone).replace(/(\d)–(\d)/, '$1\u2060–\u2060$2'));
 
 export const percent = (permille: number) => `${Math.round(permille / 10)}%`;
 

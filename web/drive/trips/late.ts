@@ -24,9 +24,14 @@ export function lateStops(stops: readonly ShownStop[], nowMs: number): ShownStop
     .filter((stop) => stops.every((each) => each.planned?.replaces !== stop.leg));
 }
 
+/** Returns the latest arrival that was reported for a stop, from any device. */
+export const delayedUntil = ({ arrival, note }: ShownStop) =>
+  [arrival, note?.late?.arrival].filter((each) => each !== undefined)
+    .sort((one, other) => Date.parse(other) - Date.parse(one))[0];
+
 /** Returns when the driver is expected at a stop: as reported, or else as planned. */
-export function expectedMs({ window, planned, note }: ShownStop): number {
-  const ms = Date.parse(note?.late?.arrival ?? planned?.arrival ?? window.from);
+export function expectedMs(stop: ShownStop): number {
+  const ms = Date.parse(delayedUntil(stop) ?? stop.planned?.arrival ?? stop.window.from);
   return ms - ms % minuteMs;
 }
 

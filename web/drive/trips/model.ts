@@ -2,6 +2,7 @@
 import type { Position } from '../../shared/map/geo';
 import type { Place } from '../../shared/map/places';
 import type { Tone } from '../../shared/ui/types';
+import type { Receipt } from '../account/api';
 import type { Alternative, LegCosts, Money, OtherStop, PlanRequest, Window } from '../contract';
 import { Limits } from '../limits';
 
@@ -24,12 +25,13 @@ export interface Stop {
   canceledAt?: string;
   costs?: LegCosts;
   alternatives?: Alternative[];
-  /** Billed for a no-show or a late cancellation. */
-  fee?: Money;
+  /** The arrival until which the operator holds it, after a delay here or at an earlier stop. */
+  arrival?: string;
+  /** Why the operator ended it. */
+  reason?: string;
   chargedWh?: number;
   /** Whether this device saw the stop extended. */
   isExtended?: boolean;
-  price?: Money;
 }
 
 /** What the plan said about a stop. The ledger has none of it. */
@@ -86,11 +88,12 @@ export interface Itinerary {
   within?: Trip['within'];
   /** Replaced legs that the ledger leaves in place. The app cancels them after the confirmation. */
   releases?: string[];
+  notes?: Trip['notes'];
 }
 
-/** What the driver entered about a stop. Only this device has it. */
+/** What the driver entered about a stop. The node stores it in the itinerary. */
 export interface Note {
-  /** A reported delay, and the time of the report. */
+  /** The arrival that the driver chose for this stop, and the time of that report. */
   late?: { arrival: string; at: string };
   stayUntil?: string;
   /** Whether a stop without a reservation was canceled. */
@@ -109,6 +112,8 @@ export interface Trip {
   within?: { trip: string; leg: number } | undefined;
   /** By the origin of a stop. */
   notes?: Record<string, Note> | undefined;
+  /** The node's latest receipts for all stops that this trip shows. */
+  receipts?: Receipt[] | undefined;
 }
 
 /** The driver's sessions at one stop. */
@@ -129,8 +134,8 @@ export interface ShownStop extends Stop {
   visit?: Visit | undefined;
   /** Such a stop is not on the ledger. It has no price cap, and its `leg` is only a name. */
   isUnreserved?: boolean;
-  /** Whether another stop has taken its place. */
-  isMoved?: boolean;
+  /** The legs whose place it has taken. Their fees are shown with it. */
+  replaced?: string[];
 }
 
 type AnyStop = Stop & Partial<ShownStop>;
@@ -159,6 +164,13 @@ export const lastUsed = (stops: readonly ShownStop[]) => stops.filter(isUsed).po
 export const sessionsOf = (stops: readonly ShownStop[]) =>
   stops.flatMap(({ leg, visit }) => [leg, ...visit?.sessions ?? []]);
 
+/** Returns the ids of the receipts that a stop can have. */
+export const receiptIdsOf = ({ leg, state, isUnreserved, replaced = [], visit }: ShownStop) => [...new Set([
+  ...replaced,
+  ...(!isUnreserved && ['FULFILLED', 'UNUSED', 'BROKEN', 'REPLACED'].includes(state) ? [leg] : []),
+  ...(visit?.ended ? visit.sessions : []),
+])];
+
 /** Whether the ledger still holds a stop that the driver has not given up. */
 export const isHeld = ({ state, canceledAt }: Stop) => state === 'CONFIRMED' && !canceledAt;
 
@@ -175,10 +187,11 @@ export function stopsOf(trip: Trip, trips: readonly Trip[]): ShownStop[] {
     }
     const isStillHeld =
       isHeld(stop) && listed.some((each) => each.itinerary?.releases?.includes(stop.leg));
-    const isKept = isUsed(stop) || (stop.fee?.amount ?? 0) > 0 || isStillHeld;
+    const isKept = isUsed(stop) || isStillHeld;
+    const replaced = isKept ? [] : [...stop.replaced ?? [], stop.leg];
     return [
-      ...(isKept ? [{ ...stop, isMoved: !isUsed(stop) && !isStillHeld }] : []),
-      ...replacements.flatMap((each) => shown({ ...each, origin: stop.origin })),
+      ...(isKept ? [stop] : []),
+      ...replacements.flatMap((each, i) => shown({ ...each, origin: stop.origin, ...(i === 0 && { replaced }) })),
     ];
   };
   const isEnded = trip.legs.some(({ state }) => state === 'RELEASED')
@@ -203,14 +216,14 @@ export function rootOf(id: string, trips: readonly Trip[]): Trip | undefined {
 /** A trip has the first status that any of its stops has. Only a trip can be partial. */
 const statuses = [
   'problem', 'charging', 'reserved', 'waiting', 'unreserved',
-  'completed', 'partial', 'failed', 'unused', 'canceled', 'moved', 'ended',
+  'completed', 'partial', 'failed', 'unused', 'canceled', 'ended',
 ] as const;
 export type Status = (typeof statuses)[number];
 
 export const tones: Record<Status, Tone> = {
   problem: 'bad', charging: 'good', reserved: 'good', waiting: 'wait', completed: 'calm',
   partial: 'calm', failed: 'bad', unused: 'calm', canceled: 'calm', ended: 'calm',
-  unreserved: 'wait', moved: 'calm',
+  unreserved: 'wait',
 };
 
 /**
@@ -226,9 +239,6 @@ export function statusOf(stop: AnyStop, nowMs: number): Status {
   if (stop.visit && (isOver || !isHeld(stop))) {
     return 'completed';
   }
-  if (stop.isMoved) {
-    return 'moved';
-  }
   if (stop.alternatives && !isOver) {
     return 'problem';
   }
@@ -238,7 +248,7 @@ export function statusOf(stop: AnyStop, nowMs: number): Status {
     case 'UNRESERVED':
       return Date.parse(stop.window.until) + Limits.unreservedMaxMs <= nowMs ? 'ended' : 'unreserved';
     case 'UNUSED':
-      return stop.canceledAt ? 'canceled' : 'unused';
+      return stop.reason === 'NOT_USED' ? 'failed' : stop.canceledAt ? 'canceled' : 'unused';
     case 'CHARGING':
       return 'charging';
     case 'FULFILLED':
@@ -296,6 +306,26 @@ export interface Journey {
   status: Status;
 }
 
+/** Whether the driver is on the way to the destination. A late last charge delays the arrival. */
+export function isOnLastDrive({ trip, stops, status }: Journey, nowMs: number): boolean {
+  const { route, stops: planned = [], unreserved = [] } = trip.itinerary ?? {};
+  const arrivalMs = Date.parse(route?.arrival ?? '');
+  const lastStopMs = Math.max(...[...planned, ...unreserved.map((each) => each.planned)]
+    .flatMap(({ arrival }) => (arrival ? Date.parse(arrival) : [])));
+  const delayMs = Date.parse(stops.at(-1)?.visit?.at ?? '') - lastStopMs;
+  return (status === 'completed' || status === 'partial')
+    && nowMs < arrivalMs + (Number.isFinite(delayMs) ? Math.max(0, delayMs) : 0);
+}
+
+/** Returns the trip that the Trip tab shows. */
+export const activeOf = (journeys: readonly Journey[], nowMs: number) =>
+  journeys.find((each) => isActive(each.status))
+  ?? journeys.find((each) => each.status === 'completed' && isOnLastDrive(each, nowMs));
+
+/** Returns the stops that the operator has ended, taken out of service or moved. */
+export const alertsOf = ({ stops }: Journey, nowMs: number) => stops.filter((each) =>
+  statusOf(each, nowMs) === 'problem' || (each.movedFrom !== undefined && isReserved(each, nowMs)));
+
 /** Adds the driver's sessions to the stops of a trip. */
 export type Visits = (trip: Trip, stops: ShownStop[]) => ShownStop[];
 const noVisits: Visits = (_, stops) => stops;
@@ -332,13 +362,10 @@ export function merge(known: Trip | undefined, reply: TripReply): Trip {
   const itinerary =
     Array.isArray(reply.itinerary?.stops) ? reply.itinerary as Itinerary : undefined;
   const legs = reply.legs.map((leg, i) => {
-    const { chargedWh, price, fee, ...before } = known?.legs[i] ?? leg;
+    const { chargedWh, ...before } = known?.legs[i] ?? leg;
     const isExtended = before.isExtended === true
       || before.energyWh !== leg.energyWh || before.window.until !== leg.window.until;
-    return {
-      ...(price && { price, chargedWh: chargedWh ?? 0 }), ...(fee && { fee }),
-      ...(isExtended && { isExtended }), ...leg,
-    };
+    return { ...(chargedWh !== undefined && { chargedWh }), ...(isExtended && { isExtended }), ...leg };
   });
   return {
     id: reply.trip,
@@ -348,29 +375,28 @@ export function merge(known: Trip | undefined, reply: TripReply): Trip {
     legs: legs.length > 0 ? legs : known?.legs ?? [],
     itinerary,
     within: itinerary?.within ?? known?.within,
-    notes: known?.notes,
+    notes: { ...known?.notes, ...itinerary?.notes },
+    receipts: known?.receipts,
   };
 }
 
 export interface PublicLeg
   extends Pick<Stop, 'evse' | 'window' | 'energyWh' | 'priceCap' | 'state'> {
   cdr?: { energyWh: number };
-  /** From the driver's receipt, because the public record has the list price. */
-  price?: Money | undefined;
 }
 
-/** Adds what was billed. With `hasEnded`, the public record also replaces the legs' states. */
+/** Adds the billed energy. With `hasEnded`, the public record also replaces the legs' states. */
 export function withRecord(trip: Trip, record: readonly PublicLeg[], hasEnded: boolean): Trip {
-  const legs = record.map(({ evse, window, energyWh, priceCap, state, cdr, price }, i): Stop => {
+  const legs = record.map(({ evse, window, energyWh, priceCap, state, cdr }, i): Stop => {
     const known = trip.legs[i];
     const ended = {
       leg: `${trip.id}/${i + 1}`, evse, window, energyWh, priceCap: known?.priceCap ?? priceCap, state,
       ...(known?.canceledAt && { canceledAt: known.canceledAt }),
-      ...(known?.fee && { fee: known.fee }),
+      ...(known?.reason && { reason: known.reason }),
     };
     return {
       ...(hasEnded ? ended : known ?? ended),
-      ...(cdr && price && { price, chargedWh: cdr.energyWh }),
+      ...(cdr && { chargedWh: cdr.energyWh }),
     };
   });
   return { ...trip, legs };

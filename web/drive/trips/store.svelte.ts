@@ -44,13 +44,15 @@ export const targetOf = ({ body }: TripOrder) =>
   body.trip ?? tripOf({ leg: String(body.leg ?? '') });
 
 const lacksRecord = ({ legs }: Trip) =>
-  legs.length === 0 || legs.some((each) => each.state === 'FULFILLED' && !each.price);
+  legs.length === 0 || legs.some((each) => each.state === 'FULFILLED' && each.chargedWh === undefined);
 
 const visits: Visits = (trip, stops) => withVisits(trip, stops, sessions.recent, siteOf);
 
 class Trips {
   /** The latest order that was rejected, until the driver dismisses it. */
   rejection = $state.raw<Result | null>(null);
+  /** The trip whose cancellation was just confirmed. */
+  canceled = $state('');
   /** Whether the node's list has been read since the page was loaded. */
   isSynced = $state(false);
   private readonly stored = new Stored<Trip>('trip', 'trips');
@@ -85,13 +87,13 @@ class Trips {
       void (authorization ?? this.refresh(tripOf({ leg: session }))));
     driver.on('signOut', () => {
       this.stored.clear();
-      [this.rejection, this.isSynced] = [null, false];
+      [this.rejection, this.canceled, this.isSynced] = [null, '', false];
     });
   }
 
   /** Places an order. Its result arrives in `all` or `rejection`, also after a reload. */
   place<O extends Operation>(operation: O, body: Sent<O>): void {
-    this.rejection = null;
+    [this.rejection, this.canceled] = [null, ''];
     void driver.order(operation, body);
   }
 
@@ -102,10 +104,16 @@ class Trips {
     return id;
   }
 
+  /** Stores what the driver entered with the trip, on the node if that has the itinerary. */
   note({ origin }: ShownStop, note: Note): void {
     const trip = this.stored.get(tripOf({ leg: origin }));
-    if (trip) {
-      this.stored.put({ ...trip, notes: { ...trip.notes, [origin]: { ...trip.notes?.[origin], ...note } } });
+    if (!trip || Object.keys(note).length === 0) {
+      return;
+    }
+    const notes = { ...trip.notes, [origin]: { ...trip.notes?.[origin], ...note } };
+    this.stored.put({ ...trip, notes });
+    if (isDigest(trip.id) && trip.itinerary) {
+      void driver.order('trip', { trip: trip.id, itinerary: { ...trip.itinerary, notes } });
     }
   }
 
@@ -115,6 +123,7 @@ class Trips {
     const held = stops.filter((each) => each.state === 'CONFIRMED');
     if (isWhole) {
       new Set(held.map(tripOf)).forEach((trip) => this.place('cancel', { trip }));
+      this.canceled = held.length === 0 ? tripOf(stops[0] ?? { leg: '' }) : '';
     } else {
       held.forEach((stop) => this.place('cancel', { trip: tripOf(stop), leg: numberOf(stop) }));
     }
@@ -141,16 +150,21 @@ class Trips {
     }
   }
 
+  /** Reads a trip's amounts. They are its receipts, so the two cannot differ. */
+  async readReceipts(id: string, ids: string, signal: AbortSignal): Promise<void> {
+    const { items } = await call('GET receipts', { query: { ids }, signal });
+    const trip = this.stored.get(id);
+    if (trip) {
+      this.stored.put({ ...trip, receipts: items });
+    }
+  }
+
   private async readRecord(id: string, hasEnded: boolean): Promise<void> {
     const record = await request<{ legs: PublicLeg[] }>(`/v1/trips/${id}`, { fetch: fetchAs() })
       .catch(() => null);
-    const legs = await Promise.all((record?.legs ?? []).map(async (leg, i) => {
-      const receipt = leg.cdr && await call('GET receipt', { query: { id: `${id}/${i + 1}` } }).catch(() => null);
-      return { ...leg, price: receipt?.cost };
-    }));
     const trip = this.stored.get(id);
     if (record && trip) {
-      this.stored.put(withRecord(trip, legs, hasEnded));
+      this.stored.put(withRecord(trip, record.legs, hasEnded));
     }
   }
 
@@ -168,6 +182,9 @@ class Trips {
     }
     for (const leg of reply.ok ? order.body.itinerary?.releases ?? [] : []) {
       this.place('cancel', { trip: tripOf({ leg }), leg: numberOf({ leg }) });
+    }
+    if (reply.ok && order.operation === 'cancel' && order.body.leg === undefined) {
+      this.canceled = targetOf(order);
     }
     // Leaving the waiting list ends its request, but is no rejection.
     if (!reply.ok && state !== 'CANCELED') {

@@ -6,7 +6,6 @@ export const t = texts({
   'status.reserved': ['Reserved', 'Reservada'],
   'status.waiting': ['On the waiting list', 'Na lista de espera'],
   'status.unreserved': ['Not reserved', 'Sem reserva'],
-  'status.moved': ['Moved', 'Remarcada'],
   'status.completed': ['Completed', 'Concluída'],
   'status.partial': ['Partly completed', 'Concluída em parte'],
   'status.failed': ['Canceled by the operator', 'Cancelada pela operadora'],
@@ -90,10 +89,11 @@ export const t = texts({
   'navigate.end': ['Navigate to {place}', 'Como chegar a {place}'],
   billed: ['{energy} · billed {price}', '{energy} · cobrado {price}'],
   'billed.fee': ['Fee billed: {price}', 'Taxa cobrada: {price}'],
-  'billed.moved': [
-    'Fee for moving: {price}. The operator credits it if you charge at this location.',
-    'Taxa de remarcação: {price}. A operadora estorna o valor se você recarregar neste local.',
-  ],
+  'billed.pending': ['{energy} · {price}, not final', '{energy} · {price}, valor provisório'],
+  'billed.moved': ['Fee for moving: {price}', 'Taxa de remarcação: {price}'],
+  'billed.refunded': ['Fee of {price} refunded', 'Taxa de {price} estornada'],
+  view: ['View trip', 'Ver viagem'],
+  canceled: ['Your trip is canceled.', 'Sua viagem foi cancelada.'],
   receipt: ['Receipt', 'Recibo'],
   record: ['Public record', 'Registro público'],
   details: ['Details and changes', 'Detalhes e alterações'],
@@ -125,6 +125,7 @@ export const t = texts({
   ],
   replace: ['Change charger', 'Trocar de carregador'],
   'replace.confirm': ['Reserve this charger', 'Reservar este carregador'],
+  'replace.later': ['Starts {time} later', 'Começa {time} mais tarde'],
   'replace.old': [
     '{n|This reservation is|These reservations are} canceled once the change is confirmed:',
     '{n|Esta reserva será cancelada|Estas reservas serão canceladas} quando a alteração for '
@@ -183,6 +184,7 @@ export const t = texts({
     'Your reservations still fit. Report the delay, so that the operator keeps your charger.',
     'Suas reservas continuam servindo. Avise do atraso para que a operadora guarde seu carregador.',
   ],
+  'late.reported': ['Delay reported: you arrive at {time}.', 'Atraso informado: você chega às {time}.'],
   'late.confirm': ['Report delay', 'Avisar do atraso'],
   'change.needed': [
     '{n|# reservation no longer fits|# reservations no longer fit} your trip.',
@@ -235,6 +237,14 @@ export const t = texts({
   'problem.failed': [
     'The operator canceled your reservation at {place}.',
     'A operadora cancelou sua reserva em {place}.',
+  ],
+  'problem.NO_SHOW': [
+    'The operator released your charger at {place}, because you had not arrived.',
+    'A operadora liberou seu carregador em {place}, pois você não chegou a tempo.',
+  ],
+  'problem.NOT_USED': [
+    'The operator released your charger at {place} although you reported a delay. You owe no fee.',
+    'A operadora liberou seu carregador em {place}, apesar do aviso de atraso. Você não paga taxa.',
   ],
   'problem.down': [
     'Your charger at {place} is out of service. Your reservation is still valid.',

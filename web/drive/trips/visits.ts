@@ -19,7 +19,7 @@ function fits({ itinerary }: Trip, stop: ShownStop, { startedAt, at, ended }: Ch
   const startMs = Date.parse(startedAt);
   const route = itinerary?.route;
   const graceMs = stop.isUnreserved ? Limits.unreservedMaxMs : Limits.lateAfterMs;
-  if (stop.isMoved === true || stop.state === 'REPLACED') {
+  if (stop.state === 'REPLACED') {
     return false;
   }
   // The app cancels a used stop only after the session, so this one belongs to no canceled trip.
