@@ -48,6 +48,14 @@ async function another(browser: Browser): Promise<Page> {
   return (await browser.newContext({ viewport })).newPage();
 }
 
+/** Opens the app in another browser, with the driver of a page. */
+async function secondPhone(browser: Browser, page: Page, { address }: Company): Promise<Page> {
+  const context = await browser.newContext({ viewport, storageState: await page.context().storageState() });
+  const phone = await context.newPage();
+  await phone.goto(`${address}/drive`);
+  return phone;
+}
+
 serviceWorkerTest('a trip and its cancellation survive tabs, reloads, no signal and cleared storage', async ({
   page, context, complaints, companies: [company],
 }) => {
@@ -218,9 +226,7 @@ test('a double tap reserves once, and a second phone shows a delay and a longer 
   page, browser, companies: [company],
 }) => {
   await signIn(page, company, 'trip-phones');
-  const other = await (await browser.newContext({ viewport, storageState: await page.context().storageState() }))
-    .newPage();
-  await other.goto(`${company.address}/drive`);
+  const other = await secondPhone(browser, page, company);
   await fill(page, 'Aracaju', 'Recife');
   const { ledgerNow } = await ask(company, '/status') as { ledgerNow: string };
   await page.getByRole('combobox', { name: 'Departure' }).selectOption('date');
@@ -249,6 +255,29 @@ test('a double tap reserves once, and a second phone shows a delay and a longer 
   await expect(dialog(page)).toContainText('if you then also change other stops');
   await button(page, 'Confirm change').click();
   await expect(button(other, 'Review changes')).toBeVisible();
+  await other.context().close();
+});
+
+test('a lost stop that one phone cancels raises no more alert on the other', async ({
+  page, browser, companies: [company, , owner],
+}) => {
+  await signIn(page, company, 'trip-dropped');
+  const other = await secondPhone(browser, page, company);
+  await page.goto(`${company.address}/drive#/location/br-ccc/palmares-br-101`);
+  await button(page, 'Reserve for later').click();
+  const { ledgerNow } = await ask(owner, '/status') as { ledgerNow: string };
+  await dialog(page).getByLabel('Start').fill(localInput(Date.parse(ledgerNow) + 22 * 86_400_000));
+  await button(dialog(page), 'Reserve').click();
+  const [{ leg, evse } = { leg: '', evse: '' }] = await legsOf(page, company);
+  const { ledgerNow: at } = await ask(owner, '/status') as { ledgerNow: string };
+  await ask(owner, '/transactions', { kind: 'BreakLeg', body: { break: { leg, evse, reason: 'FAULTED', at } } });
+  await tab(other, 'Account');
+  await expect(other.getByRole('alert')).toContainText('The operator canceled your reservation');
+
+  await button(page.getByRole('alert'), 'Cancel stop').click();
+  await button(dialog(page), 'Cancel stop').click();
+  await expect(states(page)).toHaveText(['Canceled by the operator']);
+  await expect(other.getByRole('alert')).toHaveCount(0);
   await other.context().close();
 });
 

@@ -157,6 +157,11 @@ describe('a trip', () => {
     expect(stops.map(receiptIdsOf)).toEqual([['a/1', 's10']]);
   });
 
+  test('raises no more alert for a lost stop that the driver has given up', () => {
+    const dropped = { ...broken, notes: { 'a/1': { isDropped: true } } };
+    expect(alertsOf(visited(dropped, []), at(9))).toEqual([]);
+  });
+
   test('raises an alert for a stop that is broken, freed or moved, while it lies ahead', () => {
     const troubled = trip('a', [
       stop('a/1', 10, { state: 'BROKEN', alternatives: [] }), stop('a/2', 11, { state: 'UNUSED', alternatives: [] }),

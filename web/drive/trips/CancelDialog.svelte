@@ -15,7 +15,7 @@
     close: () => void;
   }
   const { journey, stops, isWhole, close }: Props = $props();
-  const n = $derived(stops.filter((each) => !each.isUnreserved).length);
+  const n = $derived(stops.filter((each) => each.state === 'CONFIRMED').length);
   const action = $derived($t(isWhole ? 'cancel.trip' : 'cancel'));
   const checked = watchCheck(() => isWhole
     ? undefined

@@ -6,6 +6,7 @@
   import { resource } from '../../shared/resource.svelte';
   import Dialog from '../../shared/ui/Dialog.svelte';
   import { driver } from '../driver.svelte';
+  import { t } from './change.texts';
   import ChangeFacts from './ChangeFacts.svelte';
   import { changesOf, moveOf, stillHolds, type Change, type Wish } from './changes';
   import { check } from './check.svelte';
@@ -15,7 +16,6 @@
   import Previewed from './Previewed.svelte';
   import { trips } from './store.svelte';
   import { preview, type Terms } from './terms';
-  import { t } from './trips.texts';
 
   interface Props {
     journey: Journey;

@@ -2,6 +2,7 @@
   // One change to a reservation, with everything that it can cost.
   import { money } from '../../shared/format';
   import { language } from '../../shared/reader';
+  import { t } from './change.texts';
   import type { Change } from './changes';
   import Charger from './Charger.svelte';
   import Facts from './Facts.svelte';
@@ -9,7 +10,7 @@
   import Offer from './Offer.svelte';
   import { siteOf, spotOf, zoneOf } from './places';
   import type { Terms } from './terms';
-  import { t } from './trips.texts';
+  import { t as tripText } from './trips.texts';
 
   const { change, terms }: { change: Change; terms: Terms | undefined } = $props();
 
@@ -36,7 +37,7 @@
   {#if fee.amount > 0}
     <p class="note">
       {$t('change.fee', { price: money(fee, $language) })}
-      {#if change.credited}{$t('change.credited')}{/if}
+      {#if change.credited}{$tripText('change.credited')}{/if}
     </p>
   {:else}
     <p class="soft small">{$t('change.free')}</p>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from './trips.texts';
+  import { t } from './change.texts';
 
   let { priority = $bindable() }: { priority: 'EMERGENCY' | undefined } = $props();
 </script>

@@ -4,13 +4,14 @@
   import Dialog from '../../shared/ui/Dialog.svelte';
   import { hour } from '../../shared/zones';
   import { driver } from '../driver.svelte';
+  import { t } from './change.texts';
   import { watchCheck } from './check.svelte';
   import { usefulLimits, type Journey, type ShownStop } from './model';
   import Options from './Options.svelte';
   import Outlook from './Outlook.svelte';
   import { zoneOf } from './places';
   import { trips } from './store.svelte';
-  import { t } from './trips.texts';
+  import { t as tripText } from './trips.texts';
 
   const { journey, stop, close }: { journey: Journey; stop: ShownStop; close: () => void } = $props();
 
@@ -43,15 +44,15 @@
 </script>
 
 <Dialog
-  title={$t('extend')}
+  title={$tripText('extend')}
   confirm={offers.length > 0 ? $t('extend.confirm') : undefined}
   ready={checked() !== undefined}
   {act}
   {close}
 >
-  <p>{$t(offers.length > 0 ? 'limit.how' : 'extend.none')}</p>
+  <p>{offers.length > 0 ? $tripText('limit.how') : $t('extend.none')}</p>
   {#if offers.length > 0}
-    <Options label={$t('extend')} items={offers} bind:chosen>
+    <Options label={$tripText('extend')} items={offers} bind:chosen>
       {#snippet children({ until, energyWh, atMost })}
         {const values = $derived(
           { time: $hour(until, zoneOf(stop)), energy: energy(energyWh, $language) },

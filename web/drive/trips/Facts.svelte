@@ -53,7 +53,7 @@
 <style>
   dl {
     display: grid;
-    grid-template-columns: fit-content(50%) minmax(0, 1fr);
+    grid-template-columns: fit-content(44%) minmax(0, 1fr);
     gap: 0.3rem 0.8rem;
     margin: 0;
   }

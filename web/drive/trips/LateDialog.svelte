@@ -2,12 +2,13 @@
   import { untrack } from 'svelte';
   import { hour } from '../../shared/zones';
   import { driver } from '../driver.svelte';
+  import { t } from './change.texts';
   import ChangeDialog from './ChangeDialog.svelte';
   import { duration } from './format';
   import { arrivalsAt, expectedMs } from './late';
   import type { Journey, ShownStop } from './model';
   import { spotOf, zoneOf } from './places';
-  import { t } from './trips.texts';
+  import { t as tripText } from './trips.texts';
 
   const { journey, movable, close }: { journey: Journey; movable: ShownStop[]; close: () => void } =
     $props();
@@ -21,7 +22,7 @@
   const wish = $derived({ delay: { stops, arrival } });
 </script>
 
-<ChangeDialog {journey} title={$t('late')} {wish} {close}>
+<ChangeDialog {journey} title={$tripText('late')} {wish} {close}>
   {#if first}
     <label class="field">
       <span>{$t('late.arrival', { place: spotOf(first).name })}</span>

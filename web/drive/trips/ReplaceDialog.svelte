@@ -4,6 +4,7 @@
   import { formatDistance } from '../../shared/map/geo';
   import { language } from '../../shared/reader';
   import { resource } from '../../shared/resource.svelte';
+  import { t } from './change.texts';
   import ChangeDialog from './ChangeDialog.svelte';
   import { compareOptions, windowOf, type Swap } from './changes';
   import Charger from './Charger.svelte';
@@ -13,7 +14,7 @@
   import type { Journey } from './model';
   import Options from './Options.svelte';
   import { spotOf, zoneOf } from './places';
-  import { t } from './trips.texts';
+  import { t as tripText } from './trips.texts';
 
   const { journey, swaps, close }: { journey: Journey; swaps: Swap[]; close: () => void } = $props();
 
@@ -34,13 +35,13 @@
 
 <ChangeDialog
   {journey}
-  title={$t('replace')}
+  title={$tripText('replace')}
   confirm={$t('replace.confirm')}
   wish={loaded.data?.[chosen]}
   {close}
 >
   {#if loaded.data}
-    <Options label={$t('replace')} items={loaded.data} bind:chosen>
+    <Options label={$tripText('replace')} items={loaded.data} bind:chosen>
       {#snippet children(option)}
         {const { swap: { stop, by }, checked, n } = $derived(option)}
         {const window = $derived(windowOf(option))}
@@ -51,7 +52,7 @@
         {#if laterMs > 0}<span class="small">{$t('replace.later', { time: duration(laterMs) })}</span>{/if}
         <!-- eslint-disable-next-line @typescript-eslint/no-unsafe-in -- ESLint cannot infer a snippet's types. -->
         {#if 'distanceM' in by && by.distanceM > 0}
-          <span class="soft small">{$t('away', { distance: formatDistance(by.distanceM, $language) })}</span>
+          <span class="soft small">{$tripText('away', { distance: formatDistance(by.distanceM, $language) })}</span>
         {/if}
         {#if checked?.problem}
           {const isLow = $derived(checked.problem.reason === 'LOW_BATTERY')}

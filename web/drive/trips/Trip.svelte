@@ -185,6 +185,11 @@
             onclick={() => void change('replace', stop)}>{$t('problem.choose')}</button
           >
         {/if}
+        {#if !open.includes(stop)}
+          <button type="button" class="button" disabled={isBusy} onclick={() => void change('cancel', stop)}>
+            {$t('cancel')}
+          </button>
+        {/if}
       </div>
     {/each}
 
@@ -279,7 +284,7 @@
 </WithMap>
 
 {#if dialog === 'cancelAll'}
-  <CancelDialog {journey} stops={open} isWhole {close} />
+  <CancelDialog {journey} stops={[...new Set([...open, ...problems])]} isWhole {close} />
 {:else if dialog === 'late'}
   <Lazy script={() => import('./LateDialog.svelte')}>
     {#snippet children(LateDialog)}<LateDialog {journey} {movable} {close} />{/snippet}

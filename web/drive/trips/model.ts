@@ -96,7 +96,7 @@ export interface Note {
   /** The arrival that the driver chose for this stop, and the time of that report. */
   late?: { arrival: string; at: string };
   stayUntil?: string;
-  /** Whether a stop without a reservation was canceled. */
+  /** Whether the driver has canceled a stop that is not reserved, or no longer. */
   isDropped?: boolean;
 }
 
@@ -204,7 +204,10 @@ export function stopsOf(trip: Trip, trips: readonly Trip[]): ShownStop[] {
       return legsBefore === at ? [{ ...stop, leg, origin: leg, state, priceCap, isUnreserved: true }] : [];
     });
   return [...unreservedAt(0), ...own(trip).flatMap((each, i) => [...shown(each), ...unreservedAt(i + 1)])]
-    .map((stop) => ({ ...stop, note: trip.notes?.[stop.origin] }));
+    .map(({ alternatives, ...stop }) => {
+      const note = trip.notes?.[stop.origin];
+      return { ...stop, note, ...(alternatives && !note?.isDropped && { alternatives }) };
+    });
 }
 
 /** Returns the trip that shows a given trip: the original, for a replacement. */

@@ -119,7 +119,8 @@ class Trips {
 
   /** Cancels stops. With `isWhole`, they are all the open stops of their trips. */
   cancel(stops: readonly ShownStop[], isWhole = false): void {
-    stops.filter((each) => each.isUnreserved).forEach((each) => this.note(each, { isDropped: true }));
+    stops.filter((each) => each.state !== 'CONFIRMED' && (each.isUnreserved ?? each.alternatives))
+      .forEach((each) => this.note(each, { isDropped: true }));
     const held = stops.filter((each) => each.state === 'CONFIRMED');
     if (isWhole) {
       new Set(held.map(tripOf)).forEach((trip) => this.place('cancel', { trip }));
@@ -142,7 +143,7 @@ class Trips {
     const trip = merge(this.stored.get(id), body);
     this.stored.put(trip);
     // The driver needs the address and the printed number of each stop without a connection.
-    if (isLive(trip)) {
+    if (isLive(trip) || trip.legs.some((each) => each.alternatives)) {
       [...trip.legs, ...trip.itinerary?.unreserved ?? []].forEach((each) => network.need(each.evse));
     }
     if (isListed(trip.state) && (hasEnded || lacksRecord(trip))) {
