@@ -9,7 +9,6 @@ import { leftWith, type Checked } from '../trips/changes';
 import { lastUsed, type Journey as ShownJourney, type Places } from '../trips/model';
 import { spotOf } from '../trips/places';
 import { draftOf, leaveMsOf } from './draft';
-import { distinct } from './itinerary';
 
 export interface Results {
   journey: Journey;
@@ -79,6 +78,8 @@ class Planner {
   }
 
   async search(): Promise<void> {
+    // The app's first load includes the planner, but needs none of these rules.
+    const { distinct } = await import('./itinerary');
     const draft = $state.snapshot(this.draft);
     const { from, to, leave } = draft;
     this.show(null);
