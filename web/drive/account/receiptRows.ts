@@ -25,7 +25,7 @@ export function rowsOf({ details, retail, original, energyWh }: Receipt, total: 
   // This is an average, because a tariff can have several prices per kWh.
   const perKwh = { ...total, amount: Math.round(details.energy * 1_000 / energyWh) };
   return [
-    row(text('part.energy'), details.energy, energyWh > 0 ? `≈ ${money(perKwh, language)}/kWh` : ''),
+    row(text('part.energy'), details.energy, energyWh > 0 ? `${money(perKwh, language)}/kWh` : ''),
     row(text('part.fees'), total.amount - details.energy),
   ].filter(({ cost }) => cost.amount !== 0);
 }

@@ -25,6 +25,6 @@ test('the rows have the price with tax, and add up after a cap and a refund', ()
 
 test('under a plan, the energy and the fees include their tax', () => {
   expect(rows(2609, { details: { ...details, lines: [] }, retail: { plan: 'Night' } })).toEqual([
-    ['Energy, with any fee per kWh', '≈ R$2.41/kWh', 2409], ['Time and other fees', '', 200],
+    ['Energy, with any fee per kWh', 'R$2.41/kWh', 2409], ['Time and other fees', '', 200],
   ]);
 });
