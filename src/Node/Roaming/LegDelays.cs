@@ -72,6 +72,9 @@ internal sealed class LegDelays
     /// <summary>Raised when a new block shows that a CPO has freed an own driver's leg.</summary>
     public event Action<LegId, LedgerState>? Freed;
 
+    /// <summary>Lists the latest sessions of the driver who reserved a trip.</summary>
+    public Func<TripId, IEnumerable<ProgressBody>> SessionsOf { get; set; } = _ => [];
+
     public Timestamp? Find(LegId id) => _arrivals.TryGetValue(id, out Timestamp at) ? at : null;
 
     /// <summary>Returns whether a CPO has freed the EVSE of a driver who was still expected.
@@ -123,6 +126,12 @@ internal sealed class LegDelays
             // Without a reported delay, the driver was expected at the start of the window.
             if (after.FindLeg(id) is { } leg && leg.GivenUpAt == after.Time && WasFreed(after, id))
             {
+                if (HasCharged(after, id.Trip, leg))
+                {
+                    Forget([id]);
+                    return;
+                }
+
                 _database.Write(db => Save(db, id, leg.Request.Window.From));
             }
 
@@ -134,6 +143,13 @@ internal sealed class LegDelays
     }
 
     public Worker CreateWorker() => new("reported delays", StepAsync) { Wakeup = _wakeup };
+
+    /// <summary>A CPO also frees the leg of a driver who charges at another EVSE there.</summary>
+    private bool HasCharged(LedgerState state, TripId trip, Leg leg) => SessionsOf(trip).Any(x =>
+        x.At >= LegReports.StartWindow(state.Rules, leg).From
+        && x.EnergyWh >= LedgerLimits.FailedAttemptWh
+        && state.Evses.GetValueOrDefault(x.Evse)?.Published.Location
+            == state.Evses[leg.Request.Evse].Published.Location);
 
     private bool WasFreed(LedgerState state, LegId id) => state.Trips[id.Trip].Home == _ledger.Self
         && DelayPolicy.WasFreedEarly(state, id, state.FindLeg(id)!.Request.Window.Until);

@@ -278,6 +278,9 @@ internal sealed class BusinessServices : IAsyncDisposable
         Records = new SessionRecords(
             Ledger.Self, new DeviceStore(Store), car => Devices?.Registry.Names.Of(car),
             car => Devices?.Timeline.TripsOf(car) ?? [], Emsp, Cpo.Store, Store.Gaps);
+        Cpo.Delays.SessionsOf = trip => Records.CarOf(trip) is { } car
+            ? Emsp.SessionsOf(car, DeviceApi.DeviceLimits.LegsMax).Select(x => x.Describe()!)
+            : [];
         Keeper = new Bookkeeper(
             Ledger, Emsp.Bills,
             () => Records.In(ReadHistory()) with { Credits = () => Agreements.Credits },

@@ -149,6 +149,19 @@ public sealed class DelayTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_driver_who_charges_next_to_the_freed_EVSE_gets_no_alert()
+    {
+        await ReserveAsync();
+        Timestamp from = Leg.Request.Window.From;
+        _network.EmspNode.Cpo.Delays.SessionsOf =
+            _ => [new(EvseOf(2), from, from, 5_000, Money.Zero(Currency.Brl), Ended: false)];
+
+        Assert.Equal(15, await FreeSoonestAsync());
+        await _network.Time.PassAsync(1);
+        Assert.True(await ShowAsync() is { Alternatives: null, Reason: null });
+    }
+
+    [Fact]
     public async Task A_driver_who_cancels_after_her_report_gets_no_alert_and_owes_the_fee()
     {
         await ReserveAsync();
