@@ -110,8 +110,18 @@ internal sealed class LegDelays
     }
 
     /// <summary>Takes up a state whose blocks were not seen. Returns the lost legs.</summary>
-    public List<LegId> Start(LedgerState state) => [.. _arrivals.Keys.Where(
-        id => Check(_ledger.Archive.TryInclude(state, id.Trip) ?? state, id) && IsLost(id))];
+    public List<LegId> Start(LedgerState state)
+    {
+        // Without its block, only the fee tells a freed leg from a canceled one.
+        foreach (BrokenLeg fee in state.Of(Tables.BrokenLegs).Values
+            .Where(x => x.Home == _ledger.Self && !_arrivals.ContainsKey(x.Leg)))
+        {
+            NoteIfFreed(state, fee.Leg, fee.At);
+        }
+
+        return [.. _arrivals.Keys.Where(
+            id => Check(_ledger.Archive.TryInclude(state, id.Trip) ?? state, id) && IsLost(id))];
+    }
 
     /// <summary>Takes the effects of each block in order.</summary>
     public void On(Effect effect, LedgerState after)
@@ -123,18 +133,7 @@ internal sealed class LegDelays
         }
         else if (effect is LegEnded { Leg: var id })
         {
-            // Without a reported delay, the driver was expected at the start of the window.
-            if (after.FindLeg(id) is { } leg && leg.GivenUpAt == after.Time && WasFreed(after, id))
-            {
-                if (HasCharged(after, id.Trip, leg))
-                {
-                    Forget([id]);
-                    return;
-                }
-
-                _database.Write(db => Save(db, id, leg.Request.Window.From));
-            }
-
+            NoteIfFreed(after, id, after.Time);
             if (Check(after, id))
             {
                 Freed?.Invoke(id, after);
@@ -143,6 +142,26 @@ internal sealed class LegDelays
     }
 
     public Worker CreateWorker() => new("reported delays", StepAsync) { Wakeup = _wakeup };
+
+    /// <summary>Without a reported delay, the driver was expected at the start of the window.
+    /// </summary>
+    private void NoteIfFreed(LedgerState state, LegId id, Timestamp at)
+    {
+        if (state.FindLeg(id) is not { } leg || leg.GivenUpAt != at || !WasFreed(state, id)
+            || (Find(id) is { } arrival && DelayPolicy.WasFreedEarly(state, id, arrival)))
+        {
+            return;
+        }
+
+        if (HasCharged(state, id.Trip, leg))
+        {
+            Forget([id]);
+        }
+        else
+        {
+            _database.Write(db => Save(db, id, leg.Request.Window.From));
+        }
+    }
 
     /// <summary>A CPO also frees the leg of a driver who charges at another EVSE there.</summary>
     private bool HasCharged(LedgerState state, TripId trip, Leg leg) => SessionsOf(trip).Any(x =>

@@ -6,6 +6,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Control;
+using Tomada.Node.DriverApp;
 using Tomada.Node.DriverApp.Push;
 using Tomada.Node.Roaming;
 using Tomada.Primitives;
@@ -158,7 +159,53 @@ public sealed class DelayTests : IAsyncDisposable
 
         Assert.Equal(15, await FreeSoonestAsync());
         await _network.Time.PassAsync(1);
-        Assert.True(await ShowAsync() is { Alternatives: null, Reason: null });
+        Assert.True(await ShowAsync() is { Alternatives: null, Reason: null, CanceledAt: null });
+    }
+
+    [Fact]
+    public async Task Another_charge_at_the_location_does_not_void_a_reported_delay()
+    {
+        await ReserveAsync();
+        Timestamp from = Leg.Request.Window.From;
+        _network.EmspNode.Cpo.Delays.SessionsOf =
+            _ => [new(EvseOf(2), from, from, 5_000, Money.Zero(Currency.Brl), Ended: true)];
+        _network.Calls.Cut(CpoId);
+        await ReportAsync(40);
+
+        Assert.Equal(15, await FreeSoonestAsync());
+        _network.Calls.Reconnect(CpoId);
+        await _network.Time.PassAsync(60);
+        Assert.Equal(0, Owed);
+    }
+
+    [Fact]
+    public async Task A_stop_that_was_freed_while_the_eMSP_was_down_has_its_alert_and_its_fee()
+    {
+        await ReserveAsync();
+        await _network.StopAsync(EmspId);
+        Assert.Equal(15, await FreeSoonestAsync());
+        await _network.StartAsync(EmspId);
+        await _network.Time.PassAsync(60);
+
+        Assert.True(await ShowAsync() is { Reason: "NO_SHOW", Alternatives: [_, ..] });
+        Assert.Equal(Fee, Owed);
+    }
+
+    [Fact]
+    public async Task A_receipt_names_the_reason_that_the_fee_was_billed_for()
+    {
+        await ReserveAsync();
+        await FreeSoonestAsync();
+        BrokenLeg fee = Ledger.State.Of(Tables.BrokenLegs)[_leg];
+        Leg canceled = Leg with { GivenUpAt = Leg.Request.Window.From };
+
+        Assert.Equal(
+            ["FREED", "CANCELED", "REPLACED", "NO_SHOW"],
+            new[]
+            {
+                Leg, canceled, canceled with { ReplacedBy = _leg.Trip },
+                Leg with { GivenUpAt = null, ReplacedBy = _leg.Trip },
+            }.Select(each => ReceiptDetails.ReasonOf(each, fee)));
     }
 
     [Fact]

@@ -13,7 +13,7 @@ import {
 import { cancellationText, period } from '../trips/format';
 import { arrivalsAt, isAtRisk, lateStops } from '../trips/late';
 import {
-  activeOf, alertsOf, journeyOf, journeysOf, merge, nextStop, receiptIdsOf, statusOf, withRecord, type Stop,
+  hasOwnNotes, activeOf, alertsOf, journeyOf, journeysOf, merge, nextStop, receiptIdsOf, statusOf, withRecord, type Stop,
   type Trip, usefulLimits,
 } from '../trips/model';
 import { withVisits, type Charge } from '../trips/visits';
@@ -211,6 +211,14 @@ describe('a trip', () => {
       trip: 'a', state: 'CONFIRMED', request: 'r', legs: [stop('a/1', 10)], itinerary: { stops: [], notes },
     });
     expect(visited(merged, []).stops[0]?.note).toEqual(notes['a/1']);
+    expect(hasOwnNotes(merged)).toBe(false);
+
+    // The other device was offline, and has replaced the notes with its own.
+    const replaced = merge(merged, {
+      trip: 'a', state: 'CONFIRMED', request: 'r', legs: [],
+      itinerary: { stops: [], notes: { 'a/2': { isDropped: true } } },
+    });
+    expect([Object.keys(replaced.notes ?? {}), hasOwnNotes(replaced)]).toEqual([['a/1', 'a/2'], true]);
   });
 });
 

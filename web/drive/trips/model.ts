@@ -419,3 +419,7 @@ export function usefulLimits<T extends { energyWh: number }>(
   // A driver whose limit is below a full battery can always raise it.
   return fitting.length === 0 && limitWh < batteryWh ? offers.slice(0, 1) : fitting;
 }
+
+/** Whether this device has a note on a stop for which the node has none. */
+export const hasOwnNotes = ({ notes = {}, itinerary }: Trip): boolean =>
+  Object.keys(notes).some((stop) => !itinerary?.notes?.[stop]);

@@ -10,7 +10,7 @@ import { Limits } from '../limits';
 import { network } from '../network.svelte';
 import { Stored } from '../stored.svelte';
 import {
-  isListed, isLive, journeyOf, journeysOf, merge, numberOf, rootOf, tripOf, withRecord,
+  hasOwnNotes, isListed, isLive, journeyOf, journeysOf, merge, numberOf, rootOf, tripOf, withRecord,
   type Itinerary, type Journey as ShownJourney, type Note, type PublicLeg, type ShownStop, type Trip,
   type Visits,
 } from './model';
@@ -47,6 +47,12 @@ const lacksRecord = ({ legs }: Trip) =>
   legs.length === 0 || legs.some((each) => each.state === 'FULFILLED' && each.chargedWh === undefined);
 
 const visits: Visits = (trip, stops) => withVisits(trip, stops, sessions.recent, siteOf);
+
+function sendNotes({ id, itinerary, notes }: Trip): void {
+  if (isDigest(id) && itinerary) {
+    void driver.order('trip', { trip: id, itinerary: { ...itinerary, notes } });
+  }
+}
 
 class Trips {
   /** The latest order that was rejected, until the driver dismisses it. */
@@ -112,9 +118,7 @@ class Trips {
     }
     const notes = { ...trip.notes, [origin]: { ...trip.notes?.[origin], ...note } };
     this.stored.put({ ...trip, notes });
-    if (isDigest(trip.id) && trip.itinerary) {
-      void driver.order('trip', { trip: trip.id, itinerary: { ...trip.itinerary, notes } });
-    }
+    sendNotes({ ...trip, notes });
   }
 
   /** Cancels stops. With `isWhole`, they are all the open stops of their trips. */
@@ -142,6 +146,10 @@ class Trips {
     const hasEnded = body.legs.length === 0;
     const trip = merge(this.stored.get(id), body);
     this.stored.put(trip);
+    // A phone that was offline has replaced the itinerary with one that lacks this phone's notes.
+    if (hasOwnNotes(trip) && !driver.orders.some((each) => each.operation === 'trip')) {
+      sendNotes(trip);
+    }
     // The driver needs the address and the printed number of each stop without a connection.
     if (isLive(trip) || trip.legs.some((each) => each.alternatives)) {
       [...trip.legs, ...trip.itinerary?.unreserved ?? []].forEach((each) => network.need(each.evse));

@@ -163,8 +163,13 @@ public sealed class DeviceStore
         string topic = EventTopic.Itinerary + kept.Request;
         return _store.Write(connection =>
         {
-            LogRows.Remove(connection, kept.Device, topic);
-            Happen(connection, new(kept.Device, topic, kept.Legs));
+            // An erasure may have come first, and nothing would delete the row afterwards.
+            if (ReservationRows.Find(connection, kept.Device, kept.Request) is not null)
+            {
+                LogRows.Remove(connection, kept.Device, topic);
+                Happen(connection, new(kept.Device, topic, kept.Legs));
+            }
+
             return kept;
         });
     }

@@ -23,11 +23,9 @@ internal static class ReceiptDetails
 
         Leg? leg = trip?.Trip.Legs[charge.Leg!.Value.Number - 1];
         BrokenLeg? fee = charge.IsSession ? null : trip!.Broken.First(x => x.Leg == charge.Leg);
-        string? reason = fee is null ? null
-            : leg!.ReplacedBy is not null ? "REPLACED"
-            : !(leg.GivenUpAt < leg.Request.Window.Until) ? "NO_SHOW"
-            : leg.GivenUpAt == fee.At ? "FREED"
-            : "CANCELED";
+
+        // A fee is credited when its reason turns out to be wrong.
+        string? reason = fee is null || charge.Remaining?.Amount == 0 ? null : ReasonOf(leg!, fee);
         return new AppDetails(
             charge.Plan is null ? ListLines() : [],
             sale.Parts.Where(x => x.Net.Amount > 0)
@@ -64,6 +62,12 @@ internal static class ReceiptDetails
             return WithTax(tariff.Ocpi, priced.Lines, priced.Price?.Lines);
         }
     }
+
+    public static string ReasonOf(Leg leg, BrokenLeg fee) =>
+        !(leg.GivenUpAt < leg.Request.Window.Until) ? "NO_SHOW"
+        : leg.ReplacedBy is not null ? "REPLACED"
+        : leg.GivenUpAt == fee.At ? "FREED"
+        : "CANCELED";
 
     private static AppLine[] WithTax(
         OcpiTariff? tariff, ImmutableArray<CdrLine> simple, ImmutableArray<PriceLine>? lines) =>

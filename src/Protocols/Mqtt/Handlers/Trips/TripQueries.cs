@@ -159,13 +159,14 @@ internal sealed class TripQueries(
             leg is { State: LegState.Charging } or { State: LegState.Confirmed, GivenUpAt: null };
         BrokenLeg? ended = state.Of(Tables.BrokenLegs).GetValueOrDefault(id);
         bool hasFee = ended?.Reason == BreakReason.NotUsed && !delays.IsLost(id);
+        bool isFreed = delays.IsFreed(id) || (leg.ReplacedBy is null && ended?.At == leg.GivenUpAt);
         return new TripLegBody(
             id, request.Evse, request.Window, request.EnergyWh, request.Tariff,
             TripCosts.CapOf(state, leg, plan),
             leg.State.ToString().ToUpperInvariant(),
             request.Connector,
             isUsable ? code : null,
-            delays.IsFreed(id) ? null : leg.GivenUpAt,
+            isFreed ? null : leg.GivenUpAt,
             TripCosts.IsOpen(leg) ? TripCosts.Of(state, now, trip, leg, plan) : null,
             NeedsAlternative(state, leg, now)
                 || (delays.NeedsReplacement(id) && now < request.Window.Until)
