@@ -311,7 +311,7 @@ test('a company that follows the server guide survives the loss of its disk', as
     await sell(page, await connect(), 'R$4.00');
     const reminder = page.getByRole('link', { name: /^Your node was restored/ });
     await reminder.click();
-    await expect(page.getByText('About a second of changes may be lost')).toBeVisible();
+    await expect(page.getByText('about a second if the old node stopped then')).toBeVisible();
     await glance(page, 'the report after a restore');
     expect(await ask(company, '/session-history/totals')).toMatchObject({ sessions: 2, complete: false });
     await act(page, 'Mark as compared', /reminder ends/);

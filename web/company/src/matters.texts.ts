@@ -111,6 +111,18 @@ export const t = texts({
     'Your node was restored. See what came back and what to compare',
     'Seu nó foi restaurado. Veja o que voltou e o que conferir',
   ],
+  'suspended.devices': [
+    'Stations or cars are suspended after a restore. Confirm them',
+    'Há estações ou carros suspensos após uma restauração. Confirme-os',
+  ],
+  'suspended.cards': [
+    'Your cards are suspended after a restore. Confirm them',
+    'Seus cartões estão suspensos após uma restauração. Confirme-os',
+  ],
+  'suspended.staff': [
+    'Staff accounts or API tokens are suspended after a restore. Confirm them',
+    'Há contas ou tokens de API suspensos após uma restauração. Confirme-os',
+  ],
   'do.replaceToken': ['An API token expires soon. Replace it', 'Um token de API expira em breve. Substitua-o'],
   'do.replaceExpiredToken': [
     'An API token has expired. Replace or revoke it', 'Um token de API expirou. Substitua-o ou revogue-o',

@@ -32,6 +32,10 @@ export function isCandidate({ phase, self, members, parties }: Facts['network'])
 
 function ofProblem(problem: Problem): Matter {
   const { code, subject, severity, message, link, action, partner, amount, deadline, count } = problem;
+  if (code === 'restore-unconfirmed') {
+    const key = `suspended.${subject}`;
+    return { tone: 'bad', text: t.has(key) ? key : 'other', values: { message }, at: '#/settings/restore' };
+  }
   const plain = action ? `do.${action}` : `check.${code}`;
   const text = amount && t.has(`${plain}.worth`) ? `${plain}.worth` : plain;
   return {

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Ledger;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
@@ -21,6 +22,11 @@ internal sealed class ShippingFeature(
     TimeProvider clock,
     ILogger<EventShipper> logger) : NodeFeature<EventShipper?>
 {
+    /// <summary>A little more than the lag that a restored node tolerates.</summary>
+    private static readonly TimeSpan s_markAfter = ShippingLimits.LagMax + TimeSpan.FromSeconds(2);
+
+    private DateTimeOffset? _marked;
+
     public override Task<EventShipper?> StartAsync(CancellationToken cancellationToken)
     {
         string data = Path.GetFullPath(settings.DataDirectory);
@@ -44,7 +50,27 @@ internal sealed class ShippingFeature(
         health.Add(shipper.CheckDiverged);
         tasks.Add(
             Worker.Loop("event shipping", ct => ShipAsync(shipper, ct), () => shipper.IsIdle));
+        DateTimeOffset start = clock.GetUtcNow();
+        tasks.Add(new Worker("old copy", ct => MarkAsync(shipper.ShippedUntil ?? start, ct)));
         return Task.FromResult<EventShipper?>(shipper);
+    }
+
+    /// <summary>
+    /// Leaves the transaction by which <see cref="CopyAgeFeature"/> recognizes an old copy, because
+    /// the node may send no other. It repeats the company's web address, and so changes nothing.
+    /// </summary>
+    private async Task<Due> MarkAsync(DateTimeOffset shipped, CancellationToken stop)
+    {
+        TimeSpan left = shipped + s_markAfter - clock.GetUtcNow();
+        (LedgerState state, LedgerClient ledger) = (loop.Desk.State, loop.Desk);
+        if (left <= TimeSpan.Zero && _marked != shipped && state.Edition.NamesPages
+            && state.Members.Count > 1 && state.Members.ContainsKey(ledger.Self))
+        {
+            PublishPage same = new(state.Of(Tables.Pages).GetValueOrDefault(ledger.Self));
+            _marked = (await ledger.SubmitAsync(same, stop)).IsApplied ? shipped : _marked;
+        }
+
+        return Due.In(left > TimeSpan.Zero && left < s_markAfter ? left : s_markAfter);
     }
 
     /// <summary>A drill that is about to be stopped must not leave events beside the real ones.

@@ -131,7 +131,8 @@ internal static class RestoreReview
             "Check their CDRs with 'tomada company cdrs', and bill the drivers by hand.");
         if (!status.IsCaughtUp)
         {
-            Console.WriteLine("The node is still catching up, so these lists may grow.");
+            Console.WriteLine(
+                "The node is still catching up, so these lists and the lost time may grow.");
         }
 
         Console.WriteLine("\nHeld");
@@ -142,10 +143,11 @@ internal static class RestoreReview
 
         List(Suspended(status, "Suspended until you run 'tomada restore confirm'"), status.Devices);
         WriteStaff(status);
-        Row($"Sessions that may be lost or already invoiced: {status.HeldSessions}.",
+        Row($"Sessions that may be incomplete or already invoiced: {status.HeldSessions}.",
             status.HeldSessions > 0, [], "Review them with 'tomada session list --review'.");
-        Row("Payments and invoices of earlier periods, which you may have sent already.", true, [],
-            "Check that, and use 'tomada company bank release' and 'invoices --not-issued'.");
+        Row("Any open payments and invoices of periods that ended before the restore.", true, [],
+            "If you have not sent them, use 'tomada company bank release' and 'invoices "
+                + "--not-issued'.");
         WriteComparison(status);
     }
 
@@ -154,6 +156,8 @@ internal static class RestoreReview
         DataGapAnswer[] open = Array.FindAll(status.Gaps ?? [], each => !each.IsCompared);
         if (open is [])
         {
+            Array.ForEach(
+                status.Gaps ?? [], x => Console.WriteLine($"\nLost and compared: {Describe(x)}"));
             return;
         }
 
@@ -173,7 +177,8 @@ internal static class RestoreReview
         static string Describe(DataGapAnswer gap) => gap switch
         {
             { From: null } => $"before {RestoreOutput.Time(gap.Until)}",
-            { IsBrief: true } => $"about a second after {RestoreOutput.Time(gap.From.Value)}",
+            { IsBrief: true } => $"after {RestoreOutput.Time(gap.From.Value)}, which is about a "
+                + "second if the old node stopped then",
             _ => $"{RestoreOutput.Time(gap.From.Value)} to {RestoreOutput.Time(gap.Until)}",
         };
     }

@@ -8,6 +8,7 @@ using Tomada.Node.Control.Staff;
 using Tomada.Node.Hosting;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Hosting;
@@ -74,5 +75,33 @@ public sealed class CopyAgeTests
         Assert.Equal(isOwn, await StaffRestore.UnconfirmedAsync(Staff().Database) is [_]);
 
         StaffServices Staff() => node.Services.GetRequiredService<StaffServices>();
+    }
+
+    [Fact]
+    public async Task A_node_that_cannot_ship_leaves_one_transaction_that_proves_its_copy_old()
+    {
+        TestClock clock = new();
+        await using TestNetwork network = new(founders: 2, clock);
+        string target = Directory.CreateDirectory(Path.Combine(network.Folder, "shipped")).FullName;
+        InProcessNode node = network.Add(config => config with { Backup = new(ShipTo: target) });
+        network.Add();
+        await network.StartAsync(Stop);
+        await network.AdvanceAsync(TimeSpan.FromSeconds(5));
+        long height = node.Ledger.State.Height;
+        await network.AdvanceAsync(TimeSpan.FromSeconds(30));
+        Assert.Equal(height, node.Ledger.State.Height);
+
+        Directory.Move(target, target + ".away");
+        await network.AdvanceAsync(TimeSpan.FromSeconds(45));
+
+        LedgerState state = node.Ledger.State;
+        Assert.Equal(height + 1, state.Height);
+        BlockView block = BlockView.Of(
+            node.Services.GetRequiredService<NodeStore>().Chain.ReadBlock(state.Height)!);
+        DateTimeOffset copyAt =
+            node.Services.GetRequiredService<EventShipper>().ShippedUntil!.Value;
+        Assert.True(CopyAgeFeature.ProvesOld(
+            block.Entries.Single(each => each.Transaction is not null).Transaction!.Content,
+            block.Seal.Time, state, new(clock.GetUtcNow(), copyAt, IsComplete: true)));
     }
 }

@@ -7,10 +7,10 @@ export const t = texts({
     'As alterações locais de {from} a {until} foram perdidas.',
   ],
   'gap.brief': [
-    'The node was restored on {until} with its data of {from}. About a second of changes may '
-    + 'be lost.',
-    'O nó foi restaurado em {until} com os dados de {from}. Cerca de um segundo de '
-    + 'alterações pode ter se perdido.',
+    'The node was restored on {until} with its data of {from}. Later changes are lost, which is about '
+    + 'a second if the old node stopped then.',
+    'O nó foi restaurado em {until} com os dados de {from}. As alterações posteriores se perderam, o que '
+    + 'é cerca de um segundo se o nó antigo parou nesse momento.',
   ],
   'gap.unknown': [
     'Local data from before {until} was lost.', 'Dados locais anteriores a {until} foram perdidos.',
@@ -64,12 +64,12 @@ export const t = texts({
     '{n|# sessão pode estar incompleta ou já faturada|# sessões podem estar incompletas ou já faturadas}.',
   ],
   payments: [
-    'Open payments of earlier periods wait until you confirm that your bank has no order for them.',
-    'Pagamentos em aberto de períodos anteriores aguardam você confirmar que o banco não tem a ordem.',
+    'If earlier periods have open payments, they wait until you confirm that your bank has no order for them.',
+    'Se houver pagamentos em aberto de períodos anteriores, eles aguardam você confirmar que o banco não tem a ordem.',
   ],
   invoices: [
-    'Invoices of earlier periods wait until you confirm that you have not sent them.',
-    'Faturas de períodos anteriores aguardam você confirmar que não as enviou.',
+    'If earlier periods have invoices to issue, they wait until you confirm that you have not sent them.',
+    'Se houver faturas a emitir de períodos anteriores, elas aguardam você confirmar que não as enviou.',
   ],
   compare: ['To compare', 'A conferir'],
   records: [
