@@ -54,8 +54,7 @@ internal static class DemoCommand
         };
         Option<bool> ocpi = new("--ocpi")
         {
-            Description = "Like --ocpp, and also connect two companies' backends by OCPI. Limits "
-                + "--factor to 1,800.",
+            Description = "Like --ocpp, and also connect two companies' backends by OCPI.",
         };
         Option<bool> strict = new("--strict")
         {
@@ -76,7 +75,7 @@ internal static class DemoCommand
                     parsed.GetValue(kill) is not null,
                     parsed.GetValue(json),
                     parsed.GetValue(once) && parsed.GetResult(factor) is not { Implicit: false }
-                        ? DemoOptions.OnceClockFactor
+                        ? LedgerLimits.ClockFactorMax
                         : parsed.GetValue(factor),
                     parsed.GetValue(keep),
                     parsed.GetValue(ocpp) || parsed.GetValue(ocpi),
@@ -96,8 +95,8 @@ internal static class DemoCommand
     private static Option<int> Factor() => Ranges.Between(
         DemoOptions.ClockFactorMin, LedgerLimits.ClockFactorMax, new Option<int>("--factor")
         {
-            Description = "Speed of the ledger clock during the drive, as a multiple of real "
-                + "time; 60 to 7,200. Default: 1,800, or 3,600 with --once.",
+            Description = "Highest speed of the ledger clock during the drive, as a multiple of "
+                + "real time; 60 to 7,200. Default: 1,800, or 7,200 with --once.",
             DefaultValueFactory = _ => DemoOptions.DefaultClockFactor,
         });
 

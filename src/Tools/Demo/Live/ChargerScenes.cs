@@ -17,15 +17,19 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
 {
     private const long EnergyWh = 10_000;
 
-    /// <summary>The wall time from a request to the start of its window.</summary>
+    /// <summary>The longest straight line between two stops of a race.</summary>
+    private const int HopMaxM = 120_000;
+
+    /// <summary>The least wall time from a request to the start of its window.</summary>
     private static readonly TimeSpan s_ahead = TimeSpan.FromSeconds(8);
 
     /// <summary>The least wall time that a window lasts, and how long a charger stays broken.
     /// </summary>
     private static readonly TimeSpan s_duration = TimeSpan.FromSeconds(45);
 
-    /// <summary>The stop, from 0, that each of a race's five chargers serves.</summary>
-    private static readonly int[] s_raceStops = [0, 0, 1, 2, 2];
+    /// <summary>The time between a race's stops, which is enough for <see cref="HopMaxM"/>.
+    /// </summary>
+    private static readonly TimeSpan s_hop = TimeSpan.FromMinutes(150);
 
     /// <summary>One for each company.</summary>
     private static readonly string[] s_drivers =
@@ -93,38 +97,48 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
                     each.MovedFrom is not null || each.State == LegState.Broken),
                 stop);
             LegAnswer after = trip.Legs.First();
-            if (after.State == LegState.Broken)
+            bool isMoved = after.State != LegState.Broken;
+            if (isMoved)
             {
-                return Describe("broken", home, leg.Evse);
+                ChargeLater(reserved with { Evse = after.Evse });
             }
 
-            ChargeLater(reserved with { Evse = after.Evse });
-            return Describe("moved", home, leg.Evse);
+            return Describe(isMoved ? "moved" : "broken", home, leg.Evse) with
+            {
+                Page = ["trips", $"{trip.Id}"],
+            };
         },
         stop);
 
     private static ImmutableArray<ReservedLegBody> ReservedLegsOf(Reply reply) =>
         reply.Ok && reply.TryRead(out ReserveReply? reserved, out _) ? reserved.Legs ?? [] : [];
 
-    /// <summary>Picks five chargers, with each stop at another company if they are up.</summary>
+    /// <summary>Picks two routes from south to north, which share their middle charger.</summary>
     private EvseId[][]? ChooseRace(List<EvseId> free)
     {
-        CompanyId[] operators = [.. free.Select(each => each.Company).Distinct().Order()];
-        EvseId[] chosen = new EvseId[s_raceStops.Length];
-        if (free.Count < chosen.Length)
+        foreach (EvseId shared in free)
         {
-            return null;
+            if (Near(shared, -1) is [var first, var otherFirst, ..]
+                && Near(shared, 1) is [var last, var otherLast, ..])
+            {
+                _used[world.Data.SiteOf(shared).Id] = world.Clock.Ledger.Now;
+                return [[first, shared, last], [otherFirst, shared, otherLast]];
+            }
         }
 
-        foreach ((int at, int number) in s_raceStops.Index())
-        {
-            CompanyId wanted = operators[number % operators.Length];
-            chosen[at] = free.FirstOrDefault(each => each.Company == wanted, free[0]);
-            free.Remove(chosen[at]);
-            _used[world.Data.SiteOf(chosen[at]).Id] = world.Clock.Ledger.Now;
-        }
+        return null;
 
-        return [[chosen[0], chosen[2], chosen[3]], [chosen[1], chosen[2], chosen[4]]];
+        // Other companies' chargers come first.
+        EvseId[] Near(EvseId shared, int north) =>
+        [
+            .. from evse in free
+               let here = world.Data.SiteOf(shared).At
+               let there = world.Data.SiteOf(evse).At
+               where Math.Sign(there.LatitudeMicrodegrees - here.LatitudeMicrodegrees) == north
+                   && here.DistanceM(there) <= HopMaxM
+               orderby evse.Company == shared.Company
+               select evse,
+        ];
     }
 
     private async Task<ActionResult?> RaceAsync(EvseId[][] routes, CancellationToken stop)
@@ -154,19 +168,15 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
         }
 
         TripId confirmed = ReservedLegsOf(replies[winner])[0].Leg.Trip;
-        RaceTrip[] trips =
-        [
-            TripOf(winner, EvidenceLink.Trip($"{confirmed}")),
-            TripOf(loser, EvidenceLink.Transaction($"{rejected}")),
-        ];
+        RaceTrip[] trips = [TripOf(winner, confirmed), TripOf(loser, rejected)];
         return Describe("race", rivals[winner], shared, ("loser", trips[1].Driver)) with
         {
             Race = trips,
         };
 
-        RaceTrip TripOf(int rival, EvidenceLink evidence) => new(
+        RaceTrip TripOf(int rival, TripId trip) => new(
             DriverOf(rivals[rival]),
-            evidence,
+            $"{trip}",
             [.. routes[rival].Select(evse => new RaceStop(
                 world.Data.TownOf(evse), evse.Company.Value, StateOf(rival, evse)))]);
 
@@ -189,12 +199,12 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
 
     private static LegBody[] LegsOf(EvseId[] route, TimeWindow first)
     {
-        TimeSpan length = first.Until.Since(first.From);
+        TimeSpan step = first.Length + s_hop;
         return
         [
             .. route.Select((evse, i) => new LegBody(
                 evse,
-                new TimeWindow(first.From.Plus(length * i), first.Until.Plus(length * i)),
+                new TimeWindow(first.From.Plus(step * i), first.Until.Plus(step * i)),
                 EnergyWh)),
         ];
     }
@@ -246,7 +256,7 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
     private TimeWindow NextWindow()
     {
         LedgerClock clock = world.Clock.Ledger;
-        Timestamp from = RoundUp(clock.Now.Plus(s_ahead * clock.Factor));
+        Timestamp from = RoundUp(clock.Now.Plus((s_ahead + world.Clock.Reaction) * clock.Factor));
         TimeSpan length = s_duration * Math.Max(clock.Factor, Pace.WatchingFactor);
         long lengthMs = Math.Min((long)length.TotalMilliseconds, LedgerLimits.WindowMaxMs / 2);
         return new TimeWindow(from, RoundUp(new Timestamp(from.UnixMs + lengthMs)));

@@ -7,14 +7,13 @@ using SettlementAnswer = Tomada.Api.Public.SettlementAnswer;
 
 namespace Tomada.Demo.Live;
 
-/// <summary>Runs the live page's buttons, one at a time, and keeps their last results.</summary>
+/// <summary>Runs the live page's buttons, one at a time, and keeps the last result.</summary>
 internal sealed class LiveActions(
     DemoWorld world, LiveTasks tasks, ChargerScenes scenes, Visitor visitor, int usualFactor)
 {
     public const string Skip = "skip";
 
     private const string Add = "add";
-    private const int ResultsMax = 2;
 
     private static readonly TimeSpan s_actionMax = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan s_skipped = TimeSpan.FromHours(2);
@@ -27,8 +26,7 @@ internal sealed class LiveActions(
     /// <summary>The name of the action that is running.</summary>
     public string? Busy { get; private set; }
 
-    /// <summary>The newest comes first.</summary>
-    public ActionResult[] Results { get; private set; } = [];
+    public ActionResult? Result { get; private set; }
 
     /// <summary>Finds an action by its name, such as "race" or "stop/br-aaa".</summary>
     public Func<CancellationToken, Task<ActionResult>>? Find(string name) => name.Split('/') switch
@@ -80,9 +78,7 @@ internal sealed class LiveActions(
         {
             lock (_gate)
             {
-                long id = (Results.FirstOrDefault()?.Id ?? 0) + 1;
-                Results = [result with { Id = id }, .. Results.Take(ResultsMax - 1)];
-                Busy = null;
+                (Result, Busy) = (result with { Action = name }, null);
             }
         }
     }
@@ -145,7 +141,10 @@ internal sealed class LiveActions(
         }
 
         (DemoCompany company, long height) = await new DemoJoin(world).AddAsync(stop);
-        return ActionResult.Of("added", ("company", company.Name), ("height", height));
+        return ActionResult.Of("added", ("company", company.Name), ("height", height)) with
+        {
+            Page = ["blocks", $"{height}"],
+        };
     }
 
     private async Task<ActionResult> TamperAsync(CancellationToken stop)
@@ -203,7 +202,8 @@ internal sealed class LiveActions(
             seen => seen.State is PeriodState.Closed or PeriodState.Final,
             stop);
         int payments = closed.Payments.Count();
-        return ActionResult.Of(
+        ActionResult result = ActionResult.Of(
             payments == 0 ? "closedEven" : "closed", ("period", money.Period), ("n", payments));
+        return result with { Page = ["settlements", $"{money.Period}"] };
     }
 }

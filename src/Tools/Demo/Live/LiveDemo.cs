@@ -16,7 +16,10 @@ internal sealed class LiveDemo : IAsyncDisposable
     private static readonly TimeSpan s_unwatchedAfter = TimeSpan.FromSeconds(15);
 
     private static readonly TimeSpan s_tick = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan s_tickMax = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_refreshMax = TimeSpan.FromSeconds(7);
+
+    /// <summary>A vote that is repeated too early would be rejected as a duplicate.</summary>
+    private static readonly TimeSpan s_tickMax = TimeSpan.FromMinutes(1);
 
     private readonly DemoWorld _world;
     private readonly int? _fixedFactor;
@@ -92,7 +95,7 @@ internal sealed class LiveDemo : IAsyncDisposable
 
     private async Task TickAsync(CancellationToken stop)
     {
-        await LiveTasks.TryAsync(_visitor.RefreshAsync, s_tickMax / 2, stop);
+        await LiveTasks.TryAsync(_visitor.RefreshAsync, s_refreshMax, stop);
         PaceFacts facts = new()
         {
             FixedFactor = _fixedFactor,
@@ -102,6 +105,8 @@ internal sealed class LiveDemo : IAsyncDisposable
             IsPlanning = _visitor.IsPlanning,
             IsCharging = _visitor.IsCharging,
             UntilStop = _visitor.UntilStop,
+            UntilDeparture = _traffic.Departure?.Since(_world.Clock.Ledger.Now),
+            Reaction = _world.Clock.Reaction,
         };
         Pace pace = Pace.Choose(facts);
         _traffic.MayDepart = MayDepart(facts, pace);
@@ -123,28 +128,17 @@ internal sealed class LiveDemo : IAsyncDisposable
         _mode = pace.Mode;
     }
 
-    private bool MayDepart(PaceFacts facts, Pace pace)
-    {
-        if (!facts.IsWatched || _world.Up.Count < _world.Quorum)
-        {
-            return false;
-        }
-
-        // A car could take a stop of the plan that the visitor is looking at.
-        if (facts.IsPlanning)
-        {
-            return false;
-        }
-
-        return pace.Factor == _votedFactor && pace.Factor <= UsualFactor;
-    }
+    // While the visitor is planning, a car could take a stop of her plan.
+    private bool MayDepart(PaceFacts facts, Pace pace) =>
+        pace.Mode is not (PaceMode.Approaching or PaceMode.Skipping) && pace.Factor == _votedFactor
+        && facts is { IsWatched: true, IsPlanning: false } && _world.Up.Count >= _world.Quorum;
 
     private async Task<LiveState> ReadAsync(CancellationToken stop)
     {
         _watchedAt = Stopwatch.GetTimestamp();
 
         // These come first, so that the page never shows a result with the state before it.
-        (string? busy, ActionResult[] results) = (_actions.Busy, _actions.Results);
+        (string? busy, ActionResult? result) = (_actions.Busy, _actions.Result);
         (CompanyView[] companies, TownView[] towns, MoneyView? money) =
             await _reader.ReadAsync(stop);
         Timestamp now = _world.Clock.Ledger.Now;
@@ -153,7 +147,7 @@ internal sealed class LiveDemo : IAsyncDisposable
             $"{_mode}", now.UnixMs, _world.Clock.Ledger.Factor, busy, companies, towns,
             [.. tracks.Select(each => each.ViewAt(now)).OfType<CarView>()],
             _visitor.NextStop is { } next ? _reader.FindTown(next.Evse) : null,
-            money, results, [.. _world.Checks.Select(CheckView.Of)],
+            money, result, [.. _world.Checks.Select(CheckView.Of)],
             DecisionView.Of(_world.Decisions), QuorumView.Of(companies.Length));
     }
 }

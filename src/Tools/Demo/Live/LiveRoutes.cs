@@ -69,13 +69,10 @@ internal sealed class LiveRoutes(
         {
             await route(context);
         }
-        catch (UserException error) when (error.ExitCode == ExitCodes.Unreachable)
+        catch (UserException)
         {
-            await RespondAsync(context, 503, "This company is down. Start it on the demo's page.");
-        }
-        catch (UserException error)
-        {
-            await RespondAsync(context, 503, error.Message);
+            // An app's company is down, which the live page explains in the reader's language.
+            context.Response.Redirect(PathAndKey);
         }
     };
 

@@ -16,20 +16,26 @@ namespace Tomada.Demo.Live;
 /// <param name="Cars">The cars that have a trip.</param>
 /// <param name="VisitorTown">The town of the visitor's next reserved stop, if any.</param>
 /// <param name="Money">Null if no node responds.</param>
-/// <param name="Results">The results of the last actions, newest first.</param>
+/// <param name="Result">The result of the last action, if any.</param>
 /// <param name="Checks">The checks that have run, oldest first.</param>
 /// <param name="Decisions">Null before the first transaction.</param>
 /// <param name="Quorum">What the number of members implies.</param>
 internal sealed record LiveState(
     string Mode, long NowMs, int Factor, string? Busy, CompanyView[] Companies, TownView[] Towns,
-    CarView[] Cars, string? VisitorTown, MoneyView? Money, ActionResult[] Results,
+    CarView[] Cars, string? VisitorTown, MoneyView? Money, ActionResult? Result,
     CheckView[] Checks, DecisionView? Decisions, QuorumView Quorum);
 
-/// <summary>A check. The page has a text for its ID, in which {n} is the measured value.</summary>
-internal sealed record CheckView(string Id, bool Passed, double Measured, EvidenceLink Evidence)
+/// <summary>A check. The page has a text for its ID, which shows the values.</summary>
+internal sealed record CheckView(
+    string Id, bool Passed, string Unit, string[] Page, Dictionary<string, double> Values)
 {
     public static CheckView Of(DemoCheck check) => new(
-        check.Criterion.Id, !check.Criterion.FailsRun, check.Criterion.Measured, check.Evidence);
+        check.Criterion.Id, !check.Criterion.FailsRun, check.Criterion.Unit, check.Page,
+        new(check.Values.ToDictionary())
+        {
+            ["n"] = check.Criterion.Measured,
+            ["of"] = check.Criterion.Limit ?? 0,
+        });
 }
 
 /// <summary>The times from submitting a transaction to its result, during the checks.</summary>
@@ -64,7 +70,11 @@ internal sealed record DebtView(int Period, string From, string To, long Amount,
 /// <summary>A sentence for the page: the key of a translated text, and its values.</summary>
 internal sealed record ActionResult(string Code, Dictionary<string, string> Values)
 {
-    public long Id { get; init; }
+    /// <summary>The name of the action, such as "stop/br-aaa".</summary>
+    public string? Action { get; init; }
+
+    /// <summary>The address of the explorer's page that shows the result, if one does.</summary>
+    public string[]? Page { get; init; }
 
     /// <summary>The two trips of a race, the winner's first.</summary>
     public RaceTrip[]? Race { get; init; }
@@ -75,7 +85,7 @@ internal sealed record ActionResult(string Code, Dictionary<string, string> Valu
         new(code, values.ToDictionary(each => each.Name, each => $"{each.Value}"));
 }
 
-internal sealed record RaceTrip(string Driver, EvidenceLink Evidence, RaceStop[] Stops);
+internal sealed record RaceTrip(string Driver, string Trip, RaceStop[] Stops);
 
 /// <summary>A stop, which is "reserved", "taken" by the other driver, or "released".</summary>
 internal sealed record RaceStop(string Town, string Company, string State);

@@ -1,3 +1,6 @@
+using Tomada.Demo.Scenario;
+using Tomada.Ledger;
+
 namespace Tomada.Demo.Live;
 
 /// <summary>The reason for the speed of the ledger clock.</summary>
@@ -37,6 +40,13 @@ internal sealed record PaceFacts
 
     /// <summary>The ledger time until the visitor's next stop; negative during it.</summary>
     public TimeSpan? UntilStop { get; init; }
+
+    /// <summary>The ledger time until the start of a trip that a simulated car is reserving.
+    /// </summary>
+    public TimeSpan? UntilDeparture { get; init; }
+
+    /// <inheritdoc cref="DemoClock.Reaction"/>
+    public TimeSpan Reaction { get; init; }
 }
 
 /// <summary>Chooses the speed of the ledger clock, so that nobody has to wait or hurry.</summary>
@@ -52,13 +62,11 @@ internal sealed record Pace(PaceMode Mode, int Factor)
     private const int ChargingFactor = 60;
     private const int SkippingFactor = 1_800;
 
-    /// <summary>The wall time that a vote for a lower speed may take on a busy machine.</summary>
-    private static readonly TimeSpan s_voteMax = TimeSpan.FromSeconds(7);
+    /// <summary>The least wall time to allow for a vote before the visitor's stop.</summary>
+    private static readonly TimeSpan s_voteMin = TimeSpan.FromSeconds(7);
 
     /// <summary>How late the visitor may arrive after such a slow vote.</summary>
     private static readonly TimeSpan s_lateMax = TimeSpan.FromMinutes(15);
-
-    private static readonly int[] s_approachFactors = [7_200, SkippingFactor, 600, 240];
 
     public static Pace Choose(PaceFacts facts)
     {
@@ -70,7 +78,9 @@ internal sealed record Pace(PaceMode Mode, int Factor)
                 : new(facts.IsWatched ? PaceMode.Watching : PaceMode.Resting, factor);
         }
 
-        return facts.IsActing ? pace with { Factor = Math.Min(pace.Factor, WatchingFactor) } : pace;
+        int most = facts.IsActing ? Math.Min(pace.Factor, WatchingFactor) : pace.Factor;
+        TimeSpan left = facts.UntilDeparture ?? TimeSpan.MaxValue;
+        return pace with { Factor = DemoClock.FactorWithin(left, facts.Reaction, most) };
     }
 
     private static Pace ChooseFreely(PaceFacts facts)
@@ -87,8 +97,10 @@ internal sealed record Pace(PaceMode Mode, int Factor)
 
         if (facts.UntilStop is { } left)
         {
-            return new(PaceMode.Approaching, s_approachFactors.FirstOrDefault(
-                factor => s_voteMax * factor <= left + s_lateMax, WatchingFactor));
+            TimeSpan vote = facts.Reaction > s_voteMin ? facts.Reaction : s_voteMin;
+            return new(
+                PaceMode.Approaching,
+                DemoClock.FactorWithin(left + s_lateMax, vote, LedgerLimits.ClockFactorMax));
         }
 
         if (facts.IsSkipping)

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Tomada.Demo.Scenario;
 using Tomada.DeviceApi;
 using Tomada.Devices;
+using Tomada.Primitives;
 
 namespace Tomada.Demo.Live;
 
@@ -9,6 +10,9 @@ namespace Tomada.Demo.Live;
 /// </summary>
 internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
 {
+    /// <summary>How many of the clock's reaction times pass from planning to leaving.</summary>
+    private const int LeadReactions = 3;
+
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_requestMax = TimeSpan.FromMinutes(1);
 
@@ -25,10 +29,17 @@ internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
 
     private readonly ConcurrentQueue<CarTrack> _tracks = [];
 
+    /// <summary>1 while a car plans and reserves, so that no other one picks the same stop.
+    /// </summary>
+    private int _isReserving;
+
     public IEnumerable<CarTrack> Tracks => _tracks;
 
     /// <summary>Whether cars begin new trips. They always finish the current one.</summary>
     public bool MayDepart { get; set; }
+
+    /// <summary>The start of the trip that is being reserved, for which the clock waits.</summary>
+    public Timestamp? Departure { get; private set; }
 
     public void Start()
     {
@@ -74,9 +85,9 @@ internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
         DemoCompany home, Tour tour, CarTrack track, CancellationToken stop)
     {
         CarClient? car = null;
-        for (; ; await Task.Delay(s_pause, stop))
+        for (; ; await Task.Delay(s_pause * Random.Shared.NextDouble(), stop))
         {
-            if (!MayDepart || !home.IsUp)
+            if (!MayDepart || !home.IsUp || Interlocked.Exchange(ref _isReserving, 1) == 1)
             {
                 continue;
             }
@@ -90,6 +101,7 @@ internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
                 },
                 s_requestMax,
                 stop);
+            (Departure, _isReserving) = (null, 0);
             if (trip is not null)
             {
                 track.Begin($"{trip.Trip}", trip.Plan!, car!.SocPermille);
@@ -113,6 +125,12 @@ internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
                 continue;
             }
 
+            // The ledger would reject a window that begins before the request arrives.
+            if (plan.Departure < After(world.Clock.Reaction))
+            {
+                return null;
+            }
+
             Reply reply = await car.ReserveAsync(plan, stop);
             return reply.Ok && reply.TryRead(out ReserveReply? reserved, out _)
                 ? car.FindTrip(reserved.Trip!.Value)
@@ -128,14 +146,17 @@ internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
         // The simulated cables do not reach the EVSEs of an OCPI backend.
         IEnumerable<DemoCompany> avoided =
             world.Founders.Except(world.StationOperators.Where(each => each.IsUp));
+        Departure = After(world.Clock.Reaction * LeadReactions);
         PlanRequest request = new(
-            from, to, car.SocPermille, CarClient.DescribeVehicle(world.Data.Car),
-            Departure: car.Clock.Now.Plus(s_pause * car.Clock.Factor),
+            from, to, car.SocPermille, CarClient.DescribeVehicle(world.Data.Car), Departure,
             AvoidCompanies: [.. avoided.Select(each => each.Id.Value)],
             PayloadKg: 0, TemperatureC: DemoCar.TemperatureC, PlansMax: 1);
         Reply reply = await car.PlanAsync(request, stop);
         return reply.Ok && reply.TryRead(out PlanReply? plans, out _) ? plans.Plans[0] : null;
     }
+
+    private Timestamp After(TimeSpan wall) =>
+        world.Clock.Ledger.Now.Plus(wall * world.Clock.Ledger.Factor);
 
     private static async Task DriveAsync(CarClient car, KeptTrip trip, CancellationToken stop)
     {

@@ -32,7 +32,8 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
                 "state root",
                 $"All {statuses.Length} companies have the same state at block "
                 + $"{statuses[0].Height}."),
-            EvidenceLink.Block(statuses[0].Height));
+            [],
+            ("count", statuses.Length), ("height", statuses[0].Height));
         await CompleteAsync(stop);
         await world.Watchdog.WaitAsync("the audit", VerifyAsync(stop));
         world.Record(world.Target(
@@ -87,7 +88,8 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
                 "finding",
                 $"An outside auditor copies all {mirrors.Count} logs, compares them, and replays "
                 + $"{entries} entries offline."),
-            EvidenceLink.Ledger);
+            [],
+            ("count", entries));
         ProveTampering(mirrors[0]);
     }
 
@@ -104,7 +106,9 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
                 $"Someone changes a CDR in that copy from {changed.Original} to {changed.Forged}. "
                 + $"The audit rejects block {changed.Height}, whose entries no longer match the "
                 + "hash that the companies signed."),
-            EvidenceLink.Block(changed.Height));
+            [],
+            ("height", changed.Height), ("amount", changed.Original.Amount),
+            ("forged", changed.Forged.Amount));
     }
 
     /// <summary>
@@ -136,6 +140,7 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
                 "missing",
                 $"They list the same {first!.Count} transactions, of which the rules rejected "
                 + $"{refused}."),
-            EvidenceLink.Transactions);
+            [],
+            ("count", first.Count));
     }
 }

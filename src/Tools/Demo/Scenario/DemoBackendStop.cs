@@ -18,11 +18,10 @@ internal sealed class DemoBackendStop(DemoWorld world, SimulatedCpo backend, Sto
     /// <summary>The ID of the card that company A has issued to Alice.</summary>
     public const string Card = "04A11CE0000001";
 
-    /// <summary>
-    /// The backend must authorize her card before the reservation window ends. That leaves five
-    /// seconds at this speed, but less than two at the speed of the drive.
-    /// </summary>
     private const int ClockFactorMax = 600;
+
+    /// <summary>How many of the clock's reaction times the reservation window must last.</summary>
+    private const int WindowReactions = 10;
 
     private const int UpdateEveryWh = 10_000;
 
@@ -30,63 +29,57 @@ internal sealed class DemoBackendStop(DemoWorld world, SimulatedCpo backend, Sto
 
     private EvseId Evse => planned.Evse;
 
-    /// <summary>Returns the speed of the ledger clock from the previous stop to the CDR.</summary>
-    public static int ClockFactorOf(DemoOptions options) =>
-        Math.Min(options.DriveFactor, ClockFactorMax);
-
-    /// <summary>Serves the stop while the car drives, and ends when the drive does.</summary>
-    public async Task ServeDuringAsync(Func<CancellationToken, Task> drive, CancellationToken stop)
+    /// <summary>
+    /// Runs the clock up to the stop, and serves it. The backend works in wall time, so the speed
+    /// must not change from its RESERVE_NOW to its CDR.
+    /// </summary>
+    public async Task ServeAsync(string trip, CancellationToken stop)
     {
-        using CancellationTokenSource ending =
-            CancellationTokenSource.CreateLinkedTokenSource(stop);
         await using CableSocket socket = new(world.Cables, Evse);
-        Task[] both = [ServeAsync(socket, ending.Token), drive(ending.Token)];
-        try
-        {
-            await await Task.WhenAny(both);
-            await Task.WhenAll(both);
-        }
-        finally
-        {
-            await ending.CancelAsync();
-            await Task.WhenAll(both).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
+        DemoClock clock = world.Clock;
+        Timestamp locksAt =
+            planned.Window.From.Plus(-TimeSpan.FromMilliseconds(Rules.Default.LeadMs));
+        await clock.RunAsync(
+            locksAt, () => locksAt.Since(clock.Ledger.Now) <= clock.Reaction * 2 * Steady(), stop);
+        await clock.SetAsync(Steady(), stop);
+        await ChargeAsync(socket, stop);
+        await world.TripAsync(
+            world.C,
+            trip,
+            seen => seen.Legs.Any(leg => leg.Evse == Evse && leg.Cdr is not null),
+            stop);
+
+        int Steady() => DemoClock.FactorWithin(
+            planned.Window.Length, clock.Reaction * WindowReactions,
+            Math.Min(world.Options.ClockFactor, ClockFactorMax));
     }
 
     /// <summary>Checks that the session used the lock, and that the leg has its CDR.</summary>
-    public void Prove(string trip, LegAnswer leg)
+    public void Prove(LegAnswer leg)
     {
         bool isUsed = leg.State == LegState.Fulfilled && !IsLocked();
         world.Prove(
             Criterion.Exactly(
                 "ocpi-reservation", isUsed ? 1 : 0, 1, "session",
                 $"The backend of {world.C.Name} locked her charge point with RESERVE_NOW, and her "
-                + "card opened it."),
-            EvidenceLink.Trip(trip));
+                + "card opened it."));
         LegCdrAnswer cdr = leg.Cdr ?? throw DemoWorld.Failure($"The stop at {Evse} has no CDR.");
         world.Prove(
             DemoBackends.Compare(
                 "ocpi-trip-cdr", _cdr!, cdr.EnergyWh, cdr.Total,
-                $"The backend's charge detail record (CDR) and the ledger both bill {cdr.Total}."),
-            EvidenceLink.Cdr(cdr.Id));
+                $"The backend's charge detail record (CDR) and the ledger both bill {cdr.Total}."));
     }
 
     private bool IsLocked() =>
         backend.Reservations.All().Any(each => each.Text("evse_uid") == Evse.Name);
 
-    private async Task ServeAsync(CableSocket socket, CancellationToken stop)
+    private async Task ChargeAsync(CableSocket socket, CancellationToken stop)
     {
         await using IPlug plug = await socket.NextAsync(stop);
         Timestamp start = new((await ReadAsync(plug, stop)).AtMs!.Value);
-
-        // The node converts wall times by its current clock, which must not change in a session.
-        ClockAnchor clock = (await world.UntilAsync(
-            "the ledger clock to slow down",
-            () => world.C.Public.FindStateAsync(
-                Tables.Clock.Name, Tables.OnlyRow.ToString(CultureInfo.InvariantCulture),
-                ClockAnchor.Codec, null, stop),
-            seen => seen?.Factor == ClockFactorOf(world.Options),
-            stop))!;
+        ClockAnchor clock = (await world.C.Public.FindStateAsync(
+            Tables.Clock.Name, Tables.OnlyRow.ToString(CultureInfo.InvariantCulture),
+            ClockAnchor.Codec, null, stop))!;
         SimulatedSession session = await StartAsync(clock, start, stop);
         int powerW = world.Data.SiteOf(Evse).Evses.Single(each => each.Id == Evse).Connectors
             .Max(each => each.PowerMaxW);
@@ -123,9 +116,7 @@ internal sealed class DemoBackendStop(DemoWorld world, SimulatedCpo backend, Sto
             stop);
         if (isLate)
         {
-            throw DemoWorld.Failure(
-                $"Alice's reservation at {Evse} ended before she could start. On a busy machine, "
-                + "use a slower clock, such as --factor 300.");
+            throw DemoWorld.Failure($"Alice's reservation at {Evse} ended before she could start.");
         }
 
         TapResult tap = await backend.TapAsync(

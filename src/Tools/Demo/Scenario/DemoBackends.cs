@@ -73,8 +73,7 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
             Criterion.Exactly(
                 "ocpi-locations", available, expected, "EVSEs",
                 $"{world.C.Name} and {world.A.Name} each connect a backend by OCPI. The first "
-                + $"publishes {expected} more charge points, and the second receives them."),
-            EvidenceLink.Stations);
+                + $"publishes {expected} more charge points, and the second receives them."));
     }
 
     /// <summary>Charges with the card of one backend at an EVSE of the other.</summary>
@@ -93,8 +92,7 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
                 "ocpi-card-cdr-at-cpo", sent, cdr!.EnergyWh, cdr.Total,
                 $"Elisa taps a card from the backend of {world.A.Name} at {world.C.Name}, and "
                 + $"charges {CarText.Energy(EnergyWh)}. The ledger bills {cdr.Total}, as does the "
-                + $"backend of {world.C.Name}."),
-            EvidenceLink.Cdr(cdr.Session));
+                + $"backend of {world.C.Name}."));
 
         IReadOnlyList<JsonObject> received = await world.UntilAsync(
             $"the CDR to reach the backend of {world.A.Name}",
@@ -106,8 +104,7 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
             $"The backend of {world.A.Name} receives one CDR for her card, also of {cdr.Total}.");
         bool isHers = received is [var only]
             && only["cdr_token"].Text("uid") == emsp.Emsp.CardUid(1);
-        world.Prove(
-            returned with { Passed = returned.Passed && isHers }, EvidenceLink.Cdr(cdr.Session));
+        world.Prove(returned with { Passed = returned.Passed && isHers });
         await ProveNoFaultsAsync(stop);
     }
 
@@ -190,8 +187,8 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
         world.Prove(
             Criterion.Exactly(
                 "ocpi-no-faults", faults.Count, 0, "faults",
-                "Both backends received only valid OCPI, and the nodes list no problem for staff."),
-            EvidenceLink.Network);
+                "Both backends received only valid OCPI, and the nodes list no problem for "
+                + "staff."));
         faults.ForEach(world.Display.Notice);
     }
 }

@@ -112,7 +112,7 @@ internal sealed class DemoCar(DemoWorld world, ChildProcess process)
             "a charging session",
             stop);
 
-    /// <summary>Drives the reserved trip, and yields each departure, arrival and charge.</summary>
+    /// <summary>Drives the reserved trip, and yields the car's events.</summary>
     public async IAsyncEnumerable<JsonElement> DriveAsync(
         [EnumeratorCancellation] CancellationToken stop)
     {
@@ -120,7 +120,9 @@ internal sealed class DemoCar(DemoWorld world, ChildProcess process)
         while (true)
         {
             JsonElement next = await WaitForAsync(
-                "the car to drive on", ["Departed", "Arrived", "Charged", "Drive"], stop);
+                "the car to drive on",
+                ["Departed", "Arrived", "Charging", "Charged", "Drive"],
+                stop);
             if (NameOf(next) == "Drive")
             {
                 Require(next, "The drive");
@@ -183,7 +185,7 @@ internal sealed class DemoCar(DemoWorld world, ChildProcess process)
                 Require(next, "A command to the car");
             }
 
-            if (name is "Passed" or "Charging")
+            if (name == "Passed")
             {
                 world.Watchdog.Progress();
             }

@@ -30,8 +30,7 @@ internal sealed class DemoCard(DemoWorld world)
         world.Prove(
             Criterion.Exactly(
                 "unknown-card", isRejected ? 1 : 0, 1, "rejection",
-                $"A charging station of {world.B.Name} rejects a card that no member has issued."),
-            EvidenceLink.Stations);
+                $"A charging station of {world.B.Name} rejects a card that no member has issued."));
 
         if (!await ChargeAsync(evse, Card, stop))
         {
@@ -50,7 +49,8 @@ internal sealed class DemoCard(DemoWorld world)
                 $"Davi taps a card of {world.A.Name} there, and charges "
                 + $"{CarText.Energy(EnergyWh)} for {cdr.Total}. The ledger has the CDR, but not "
                 + "the card."),
-            EvidenceLink.Cdr(cdr.Session));
+            ["bills", $"{cdr.Session}"],
+            ("amount", cdr.Total.Amount));
     }
 
     /// <summary>Taps a card and charges at full power. Returns false if it is rejected.</summary>

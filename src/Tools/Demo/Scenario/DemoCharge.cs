@@ -30,7 +30,8 @@ internal sealed class DemoCharge(DemoWorld world, DemoCar car)
                 OpenLimitMs,
                 $"Bruno plugs in at {cpo.Name} without a reservation, and charges {EnergyKwh} kWh "
                 + $"for {cdr.Total}."),
-            EvidenceLink.Cdr(cdr.Id).DecidedIn(openMs));
+            ["bills", $"{cdr.Id}"],
+            ("amount", cdr.Total.Amount));
     }
 
     /// <summary>Charges at an unused EVSE, and waits until the CDR is accepted.</summary>

@@ -32,7 +32,7 @@ internal static class DemoChargers
     }
 
     /// <summary>Checks that one of them served a stop of the trip.</summary>
-    public static void Prove(DemoWorld world, string trip)
+    public static void Prove(DemoWorld world)
     {
         int served = world.Stations.Events.Count(each =>
             each.GetProperty("event").GetString() == "SessionEnded"
@@ -41,8 +41,7 @@ internal static class DemoChargers
         world.Prove(
             Criterion.Exactly(
                 "ocpp-sessions", served, 1, "sessions",
-                $"The session at {world.B.Name} ran on a station that supports only OCPP 1.6."),
-            EvidenceLink.Trip(trip));
+                $"The session at {world.B.Name} ran on a station that supports only OCPP 1.6."));
     }
 
     private static async Task<string> ListeningAsync(ChildProcess gateway, CancellationToken stop)

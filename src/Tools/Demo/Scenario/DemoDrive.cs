@@ -2,6 +2,7 @@ using System.Text.Json;
 using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Demo.Cars;
+using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -11,22 +12,37 @@ namespace Tomada.Demo.Scenario;
 /// <summary>Alice drives her trip on a fast ledger clock, and charges at each stop.</summary>
 internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
 {
+    /// <summary>The part of a window's spare time in which the clock runs in real time.</summary>
+    private static readonly TimeSpan s_lastCall = TimeSpan.FromMinutes(5);
+
+    private readonly TaskCompletionSource _departed =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>The number of stops at which she has plugged in.</summary>
+    private volatile int _plugged;
+
+    /// <summary>The number of stops at which she has finished charging.</summary>
+    private volatile int _charged;
+
     public async Task RunAsync(CancellationToken stop)
     {
         world.Display.Chapter("Alice drives and charges");
         world.Display.Step(
-            "The companies vote to speed up the ledger clock "
-            + $"{Display.Count(world.Options.DriveFactor, "time")}.");
+            "The companies vote to speed up the ledger clock, and to slow it down for each stop.");
         DemoBackendStop? backendStop = world.Backends is { } backends
             ? new DemoBackendStop(
                 world, backends.Cpo, trip.Stops.Single(each => world.IsAtBackend(each.Evse)))
             : null;
-        await (backendStop?.ServeDuringAsync(DriveAsync, stop) ?? DriveAsync(stop));
+        await foreach (Task part in Task.WhenEach(DriveAsync(stop), PaceAsync(backendStop, stop)))
+        {
+            await part;
+        }
+
         await world.Clock.SetAsync(DemoCharge.ClockFactor, stop);
         TripAnswer ended = await world.TripAsync(
             world.A, trip.Id, seen => seen.State is TripState.Completed or TripState.Partial, stop);
         Prove([.. ended.Legs]);
-        backendStop?.Prove(trip.Id, ended.Legs.Single(leg => world.IsAtBackend(leg.Evse)));
+        backendStop?.Prove(ended.Legs.Single(leg => world.IsAtBackend(leg.Evse)));
         await new DemoCharge(world, trip.Bruno).RunAsync(stop);
         if (world.Options.Ocpp)
         {
@@ -41,28 +57,50 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
         await world.Clock.SetAsync(1, stop);
     }
 
+    /// <summary>Runs the clock so that it waits for her to plug in, and to finish charging.
+    /// </summary>
+    private async Task PaceAsync(DemoBackendStop? backendStop, CancellationToken stop)
+    {
+        // The car counts each step from the one before, so it must leave at normal speed.
+        await _departed.Task.WaitAsync(stop);
+        foreach ((int i, StopBody next) in trip.Stops.Index())
+        {
+            if (world.IsAtBackend(next.Evse))
+            {
+                await backendStop!.ServeAsync(trip.Id, stop);
+                continue;
+            }
+
+            Timestamp until = next.Window.Until;
+            TimeSpan charging = next.ChargeUntil.Since(next.ChargeFrom ?? next.Arrival);
+            await world.Clock.RunAsync(
+                until.Plus(-charging - s_lastCall), () => _plugged > i || IsPast(until), stop);
+            await world.Clock.RunAsync(until, () => _charged > i || IsPast(until), stop);
+        }
+
+        await world.Clock.SetAsync(world.Options.ClockFactor, stop);
+
+        bool IsPast(Timestamp time) => world.Clock.Ledger.Now >= time;
+    }
+
     private async Task DriveAsync(CancellationToken stop)
     {
-        int factor = 0;
-        int charged = 0;
         await foreach (JsonElement next in trip.Alice.DriveAsync(stop))
         {
             string name = Text(next, "event");
-            world.Alice.Report(Read(next));
-            bool isShown = factor == 0 || name != "Departed";
-            charged += name == "Charged" ? 1 : 0;
-
-            // The clock speeds up only once the car has left. The car counts each step from the
-            // one before, but at this speed a late start of one second would be half an hour.
-            int wanted = charged < trip.Stops.Length && world.IsAtBackend(trip.Stops[charged].Evse)
-                ? DemoBackendStop.ClockFactorOf(world.Options)
-                : world.Options.DriveFactor;
-            if (wanted != factor)
+            if (name == "Charging")
             {
-                await world.Clock.SetAsync(factor = wanted, stop);
+                _plugged = _charged + 1;
+                continue;
             }
 
-            if (isShown)
+            world.Alice.Report(Read(next));
+            if (name == "Charged")
+            {
+                _plugged = ++_charged;
+            }
+
+            if (name != "Departed" || _departed.TrySetResult())
             {
                 world.Display.Copyable(
                     $"{Display.Clock(Timestamp.Parse(Text(next, "at")))}  {Describe(next)}");
@@ -109,6 +147,7 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
     private void Prove(LegAnswer[] legs)
     {
         LegAnswer[] atStations = [.. legs.Where(leg => !world.IsAtBackend(leg.Evse))];
+        long energyWh = legs.Sum(leg => leg.Session?.EnergyWh ?? 0);
         bool areAll = atStations.Length == legs.Length;
         world.Prove(
             Criterion.Exactly(
@@ -117,8 +156,7 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
                 atStations.Length,
                 "stations",
                 (areAll ? "Each charge point" : $"The first {atStations.Length} charge points")
-                + " showed RESERVED shortly before her arrival, and then CHARGING."),
-            EvidenceLink.Trip(trip.Id));
+                + " showed RESERVED shortly before her arrival, and then CHARGING."));
         world.Prove(
             Criterion.Exactly(
                 "sessions",
@@ -127,11 +165,12 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
                 "sessions",
                 $"All {legs.Length} sessions are on the ledger"
                 + (areAll ? " with meter readings signed by the stations" : "")
-                + $": {CarText.Energy(legs.Sum(leg => leg.Session?.EnergyWh ?? 0))}."),
-            EvidenceLink.Trip(trip.Id));
+                + $": {CarText.Energy(energyWh)}."),
+            ["trips", trip.Id],
+            ("wh", energyWh));
         if (world.Options.Ocpp)
         {
-            DemoChargers.Prove(world, trip.Id);
+            DemoChargers.Prove(world);
         }
     }
 

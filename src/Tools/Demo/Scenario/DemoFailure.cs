@@ -38,7 +38,8 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
                 "legs",
                 $"Two of three are a quorum. {world.Company(next.Proposer).Name} takes the lead, "
                 + "and the two reserve a trip with a stop at each."),
-            EvidenceLink.Trip(id).DecidedIn(reservation.Percentile(50)));
+            [],
+            ("ms", reservation.Percentile(50)));
         await RestartAsync(leader, "leader-caught-up", stop);
     }
 
@@ -66,7 +67,7 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
                 expired.Legs.Count(),
                 "legs free",
                 "At the deadline the ledger releases every stop, and her car is notified."),
-            EvidenceLink.Trip(id));
+            ["trips", id]);
         await WithoutCAsync(stop);
         await ReturnAsync(stop);
     }
@@ -104,7 +105,7 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
                 "owners",
                 "The other two companies carry on, and confirm a trip that uses only their "
                 + "stations."),
-            EvidenceLink.Trip(id));
+            ["trips", id]);
     }
 
     private async Task RestartAsync(DemoCompany company, string check, CancellationToken stop)
@@ -118,7 +119,8 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
                 "state root",
                 $"{company.Name} restarts, fetches what it missed, and reaches the same state at "
                 + $"block {statuses[0].Height}."),
-            EvidenceLink.Block(statuses[0].Height));
+            [],
+            ("count", statuses.Length), ("height", statuses[0].Height));
     }
 
     private async Task ReturnAsync(CancellationToken stop)

@@ -30,8 +30,8 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
         {
             (DemoCompany company, long height) = await new DemoJoin(world).AddAsync(stop);
             world.Display.Step(
-                $"{company.Name} finds the network, is admitted, catches up and votes for block "
-                + $"{height}.");
+                $"{company.Name} finds the network, is admitted in block {height}, and catches "
+                + "up.");
         }
 
         int members = (await world.StatusesAsync(stop)).Min(each => each.Members.Length);
@@ -41,7 +41,7 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                 $"The network has {members} members, of which {world.Quorum} decide a block. "
                 + $"{Quorum.CrashesSurvived(members)} may fail, and {Quorum.Faults(members)} may "
                 + "lie."),
-            EvidenceLink.Members);
+            ["companies"]);
     }
 
     /// <summary>Kills the leader and the newest members, which have no charging stations.</summary>
@@ -77,7 +77,8 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                 "legs",
                 $"The other {seen.Length} choose a new leader, and reserve a trip with {stops} "
                 + "stops."),
-            EvidenceLink.Trip(id).DecidedIn(tookMs));
+            [],
+            ("ms", tookMs));
     }
 
     private async Task<LegCdrAnswer> ChargeAsync(DemoCompany home, CancellationToken stop)
@@ -94,7 +95,8 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                 "degraded-charge", totals.Count(each => each == cdr.Total), totals.Length, "nodes",
                 $"{driver} charges at {cpo.Name}, and all {totals.Length} compute the same CDR of "
                 + $"{cdr.Total}."),
-            EvidenceLink.Cdr(cdr.Id));
+            [],
+            ("amount", cdr.Total.Amount));
         return cdr;
 
         async Task<Money?> TotalAtAsync(DemoCompany company) => (await world.UntilAsync(
@@ -121,7 +123,8 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                 "payment",
                 $"They close period {period}, and the payment of {cdr.Total} is made and "
                 + "confirmed."),
-            EvidenceLink.Period(period));
+            ["settlements", $"{period}"],
+            ("amount", cdr.Total.Amount));
     }
 
     private Task<SettlementAnswer> PeriodAsync(
@@ -147,6 +150,7 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                 "nodes",
                 $"After a restart, all {statuses.Length} have the same state at block "
                 + $"{statuses[0].Height}."),
-            EvidenceLink.Block(statuses[0].Height));
+            [],
+            ("height", statuses[0].Height));
     }
 }

@@ -2,8 +2,6 @@ using System.Text.Json.Nodes;
 using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Primitives;
-using BlockSummaryAnswer = Tomada.Api.Public.BlockSummaryAnswer;
 
 namespace Tomada.Demo.Scenario;
 
@@ -14,7 +12,7 @@ internal sealed class DemoJoin(DemoWorld world)
     private const string MustJoin = "MUST_JOIN";
 
     /// <summary>Starts the next company's node, and has the members admit it.</summary>
-    /// <returns>The company, and a block that it has voted for.</returns>
+    /// <returns>The company, and the block that admitted it.</returns>
     public async Task<(DemoCompany Company, long Height)> AddAsync(CancellationToken stop)
     {
         DemoCompany company = world.NextCompany;
@@ -22,7 +20,7 @@ internal sealed class DemoJoin(DemoWorld world)
         await AdmitAsync(company, stop);
         world.Admit(company);
         await new DemoNetwork(world).CatchUpAsync(company, stop);
-        return (company, await VoteAsync(company, stop));
+        return (company, await FindAdmissionAsync(company, stop));
     }
 
     // A node that an earlier attempt left running continues where it was.
@@ -78,25 +76,15 @@ internal sealed class DemoJoin(DemoWorld world)
         }
     }
 
-    /// <summary>
-    /// A block's certificate holds only the first votes that form a quorum. So the company
-    /// publishes a tariff, again if necessary, until a certificate has its signature.
-    /// </summary>
-    private async Task<long> VoteAsync(DemoCompany company, CancellationToken stop)
+    private static async Task<long> FindAdmissionAsync(DemoCompany company, CancellationToken stop)
     {
-        PutTariff tariff = world.Data.TariffsOf(world.A.Id).First() with
+        long height = (await company.Public.Blocks(max: 1).FirstAsync(stop)).Height;
+        while (await company.Public.FindStateAsync(
+            Tables.MemberHistory.Name, $"{height}", ConcludedChange.Codec, null, stop) is null)
         {
-            Id = TariffId.Parse($"{company.Id}/standard"),
-        };
-        BlockSummaryAnswer signed = await world.UntilAsync(
-            $"{company.Name} to vote for a block",
-            async () =>
-            {
-                await company.SubmitAsync(tariff, stop);
-                return await company.Public.Blocks(max: 1).FirstAsync(stop);
-            },
-            block => block.Signers.Contains(company.Id),
-            stop);
-        return signed.Height;
+            height--;
+        }
+
+        return height;
     }
 }

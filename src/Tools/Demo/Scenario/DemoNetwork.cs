@@ -100,16 +100,14 @@ internal sealed class DemoNetwork(DemoWorld world)
                 statuses.Sum(each => each.Reachable.Length),
                 pairs,
                 "found",
-                "The nodes find each other by multicast, with no addresses configured."),
-            EvidenceLink.Network);
+                "The nodes find each other by multicast, with no addresses configured."));
         world.Prove(
             Criterion.Exactly(
                 "handshake",
                 statuses.Sum(each => each.Reachable.Count(other => other != each.Company)),
                 pairs,
                 "proven",
-                "They authenticate each other with mutual TLS and each company's identity key."),
-            EvidenceLink.Members);
+                "They authenticate each other with mutual TLS and each company's identity key."));
     }
 
     private async Task CreateAsync(CancellationToken stop)
@@ -128,7 +126,8 @@ internal sealed class DemoNetwork(DemoWorld world)
                 "network",
                 "All three sign the same genesis block. They decide every further block of "
                 + "their blockchain by Byzantine Paxos."),
-            EvidenceLink.Block(1));
+            ["genesis"],
+            ("count", statuses.Length));
         foreach (DemoCompany company in world.Companies)
         {
             await world.UntilAsync(
@@ -194,7 +193,6 @@ internal sealed class DemoNetwork(DemoWorld world)
                 expected,
                 "stations",
                 $"They publish {sites.Sum(site => site.Evses.Length)} charge points "
-                + $"(EVSEs), and their {expected} charging stations connect over MQTT."),
-            EvidenceLink.Stations);
+                + $"(EVSEs), and their {expected} charging stations connect over MQTT."));
     }
 }

@@ -4,7 +4,7 @@ namespace Tomada.Demo.Scenario;
 /// <param name="Once">Exit after the results.</param>
 /// <param name="Kill">Kill company C's node in the middle of a reservation.</param>
 /// <param name="JsonFile">Where to write the results for programs.</param>
-/// <param name="ClockFactor">Speed of the ledger clock during the drive.</param>
+/// <param name="ClockFactor">The highest speed of the ledger clock during the drive.</param>
 /// <param name="KeepFolder">Keep the data directories and logs.</param>
 /// <param name="Ocpp">Connect company B's charging stations through OCPP.</param>
 /// <param name="IsStrict">Fail if a speed target is missed.</param>
@@ -28,9 +28,6 @@ public sealed record DemoOptions(
     /// <summary>At this speed, a drive of ten hours takes twenty seconds.</summary>
     public const int DefaultClockFactor = 1_800;
 
-    /// <summary>With --once, nobody watches the car on the map.</summary>
-    public const int OnceClockFactor = 3_600;
-
     public const int ClockFactorMin = 60;
 
     /// <summary>
@@ -41,8 +38,4 @@ public sealed record DemoOptions(
 
     /// <summary>The directory in which the network is kept and continued, if any.</summary>
     public string? Sandbox { get; init; }
-
-    /// <summary>A faster drive leaves no time to slow the clock down before the backend's stop.
-    /// </summary>
-    public int DriveFactor => Ocpi ? Math.Min(ClockFactor, DefaultClockFactor) : ClockFactor;
 }

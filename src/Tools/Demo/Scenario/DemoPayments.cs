@@ -41,8 +41,7 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
         world.Prove(
             Criterion.Exactly(
                 "bank-mistakes", seen, made, "mistakes",
-                "The payees notice each of the bank's mistakes in their bank statements."),
-            EvidenceLink.Period(period));
+                "The payees notice each of the bank's mistakes in their bank statements."));
     }
 
     /// <summary>Sends the payments through a bank that makes no mistake.</summary>
@@ -149,7 +148,9 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
     /// <summary>Lets a payment become overdue, which blocks its payer's reservations.</summary>
     private async Task LetBeLateAsync(Payment payment, CancellationToken stop)
     {
-        await world.Clock.SetAsync(LedgerLimits.ClockFactorMax, stop);
+        TimeSpan due = TimeSpan.FromMilliseconds(DueAfterMs);
+        await world.Clock.SetAsync(
+            DemoClock.FactorWithin(due, world.Clock.Reaction, LedgerLimits.ClockFactorMax), stop);
         await world.UntilAsync(
             "a payment to become overdue",
             () => world.A.Control.PeriodAsync(period, stop),
@@ -167,8 +168,7 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
                 "refusal",
                 $"The bank delays the payment to {Company(payment.To).Name}. While it is overdue, "
                 + $"customers of {Company(payment.From).Name} cannot reserve at other "
-                + "companies."),
-            EvidenceLink.Period(period));
+                + "companies."));
     }
 
     /// <summary>Has the payer report the payment and the payee confirm it.</summary>

@@ -26,8 +26,10 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
     public static async Task<DemoCheck?> RunAsync(DemoWorld world, CancellationToken stop)
     {
         await new DemoStations(world).AddAsync(world.A, SiteOf(world.Data), stop);
+
+        // She never arrives. Her replacement is at her own company, which books no no-show fee.
         (CarConfig config, _) =
-            await DemoCar.ConfigureAsync(world.C, "car-3", "Carla", world.Data, world.Cables, stop);
+            await DemoCar.ConfigureAsync(world.B, "car-3", "Carla", world.Data, world.Cables, stop);
         TaskCompletionSource<LegBrokenBody> broken = new();
         Station station = world.Stations.Find(s_evse)!;
         await using CarClient car = new(config.ToOptions(), new Progress<CarEvent>(happened =>
@@ -95,7 +97,7 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
             $"A charge point that Carla has reserved in {world.Data.TownOf(best.Evse)} breaks "
             + $"down. She gets another one from {world.Company(best.Evse.Company).Name}, and "
             + $"{world.A.Name} owes a penalty of {lost.Penalty}.");
-        return new(replaced, EvidenceLink.Trip($"{instead}").DecidedIn(replaced.Measured));
+        return new(replaced, ["trips", $"{lost.Leg.Trip}"], ("amount", lost.Penalty.Amount));
     }
 
     private async Task<TripId> ReserveAsync(

@@ -98,7 +98,7 @@ public static class DemoRun
 
         if (await plug is { } replaced)
         {
-            world.Prove(replaced.Criterion, replaced.Evidence);
+            world.Prove(replaced.Criterion, replaced.Page, replaced.Values);
         }
 
         await new DemoDrive(world, trip).RunAsync(stop);

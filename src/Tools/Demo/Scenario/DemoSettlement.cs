@@ -36,7 +36,7 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
                 "payments",
                 "The money goes through a simulated bank, and each payee confirms it on the "
                 + "ledger."),
-            EvidenceLink.Period(Period));
+            ["settlements", $"{Period}"]);
     }
 
     private void ProveSums(SettlementAnswer closed)
@@ -50,7 +50,8 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
                 currencies.Count(),
                 "currencies",
                 "The settlement period ends, and netting leaves balances that add up to zero:"),
-            EvidenceLink.Period(Period));
+            ["settlements", $"{Period}"],
+            ("amount", positions.Sum(each => each.Net.Amount)), ("count", positions.Length));
         foreach ((CompanyId company, Money balance) in positions)
         {
             long net = balance.Amount;
@@ -90,7 +91,9 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
                 "charge",
                 $"{world.A.Name} disputes a CDR of {total} from {world.Company(owner).Name}. "
                 + $"{judge.Name}, which is not involved, decides that only {admitted} is due."),
-            EvidenceLink.Cdr(session));
+            ["bills", $"{session}"],
+            ("amount", total.Amount),
+            ("due", after.Legs.First(IsCredited).Cdr!.Remaining!.Value.Amount));
     }
 
     private static bool IsCredited(LegAnswer leg) => leg.Cdr?.State == CdrState.Credited;
@@ -116,23 +119,22 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
     /// <summary>Checks that every leg has an accepted CDR within its price cap.</summary>
     private async Task<LegAnswer[]> CdrsAsync(CancellationToken stop)
     {
-        TripAnswer seen = await world.TripAsync(
-            world.B,
-            trip.Id,
-            all => all.Legs.All(leg => leg.Cdr?.State == CdrState.Accepted),
-            stop);
-        LegAnswer[] legs = [.. seen.Legs];
+        TripAnswer[] seen = await Task.WhenAll(world.Up.Select(each => world.TripAsync(
+            each, trip.Id, all => all.Legs.All(leg => leg.Cdr?.State == CdrState.Accepted), stop)));
+        LegAnswer[] legs = [.. seen[0].Legs];
         long total = legs.Sum(leg => leg.Cdr!.Total.Amount);
         world.Prove(
             Criterion.Exactly(
                 "cdrs",
-                legs.Count(leg => leg.Cdr!.Total.Amount <= leg.PriceCap.Amount),
+                legs.Count(leg => leg.Cdr!.Total.Amount <= leg.PriceCap.Amount && seen.All(
+                    other => other.Legs.ElementAt(leg.Number - 1).Cdr!.Total == leg.Cdr.Total)),
                 legs.Length,
                 "CDRs",
                 $"Every node computes the same {legs.Length} charge detail records (CDRs) for "
                 + "Alice's trip. Each is within its reserved price, and they total "
                 + $"{new Money(total, Currency.Brl)}."),
-            EvidenceLink.Trip(trip.Id));
+            ["trips", trip.Id],
+            ("amount", total), ("count", seen.Length));
         return legs;
     }
 }

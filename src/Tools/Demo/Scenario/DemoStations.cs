@@ -13,14 +13,17 @@ namespace Tomada.Demo.Scenario;
 /// <summary>Puts a company's sites on the ledger and starts its stations.</summary>
 internal sealed class DemoStations(DemoWorld world)
 {
+    private const long NoShowFeeMicros = 10_000_000;
+
     /// <summary>An offer of this length is renewed by the node.</summary>
     private static readonly TimeSpan s_offer = TimeSpan.FromDays(29);
 
     /// <summary>Publishes a company's tariffs and sites, and starts their stations.</summary>
     public async Task StartAsync(DemoCompany company, bool hasOcpp, CancellationToken stop)
     {
-        ImmutableArray<StationConfig> stations =
-            await PublishAsync(company, world.Data, world.Decisions, stop);
+        // In 'tomada play' the clock does not wait for anyone, so a missed stop costs nothing.
+        ImmutableArray<StationConfig> stations = await PublishAsync(
+            company, world.Data, world.Decisions, stop, hasNoShowFee: !world.IsLasting);
         if (hasOcpp)
         {
             world.Stations.Follow(
@@ -42,7 +45,8 @@ internal sealed class DemoStations(DemoWorld world)
     /// secrets and whatever the user has changed.
     /// </summary>
     public static async Task<ImmutableArray<StationConfig>> PublishAsync(
-        DemoCompany company, DemoData data, Latencies latencies, CancellationToken stop)
+        DemoCompany company, DemoData data, Latencies latencies, CancellationToken stop,
+        bool hasNoShowFee = false)
     {
         // A company can run several parts of the demo's stations.
         string part = data.SitesOf(company.Id).First().Id.Name;
@@ -58,8 +62,8 @@ internal sealed class DemoStations(DemoWorld world)
             ];
         }
 
-        await Task.WhenAll(
-            data.TariffsOf(company.Id).Select(each => company.SubmitAsync(each, latencies, stop)));
+        await Task.WhenAll(data.TariffsOf(company.Id).Select(each =>
+            company.SubmitAsync(hasNoShowFee ? AddNoShowFee(each) : each, latencies, stop)));
         ImmutableArray<StationConfig> stations = [];
         foreach (ChargingSite site in data.SitesOf(company.Id))
         {
@@ -69,6 +73,21 @@ internal sealed class DemoStations(DemoWorld world)
         FleetConfig fleet = new(company.Id, company.Endpoints.Mqtt!, "cables", stations);
         AtomicFile.Replace(file, FleetConfig.Codec.EncodeJson(fleet));
         return stations;
+    }
+
+    private static PutOcpiTariff AddNoShowFee(PutTariff simple)
+    {
+        OcpiElement charging = new(
+        [
+            .. simple.Tariff.Elements.Single().Components.Select(each =>
+                new OcpiPrice((PriceDimension)each.Type, each.PriceMicros, null, each.StepSize)),
+        ]);
+        OcpiElement noShow = new(
+            [new OcpiPrice(PriceDimension.Flat, NoShowFeeMicros, null, 1)],
+            new PriceRestrictions(Reservation: ReservationKind.ReservationExpires));
+        return new(simple.Id, new OcpiTariff(
+            simple.Tariff.Currency, TaxIncluded.NotApplicable, [noShow, charging], null, null,
+            LocalClock.Version));
     }
 
     private static async Task<StationConfig> EnrolAsync(

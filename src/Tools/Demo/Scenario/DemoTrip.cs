@@ -96,7 +96,7 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
                 world.Founders.Count,
                 "owners",
                 "The route needs a charging stop at each of the three companies."),
-            EvidenceLink.Trip(Id));
+            ["trips", Id]);
         world.Alice.Begin(Id, plan, world.Data.Trip.StartSocPermille);
         int confirmed = 0;
         foreach (DemoCompany company in world.Companies)
@@ -113,7 +113,8 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
                 "legs",
                 $"One transaction reserves all {_stops.Length} stops. Paxos decides it, and every "
                 + "company sees them confirmed."),
-            EvidenceLink.Trip(Id).DecidedIn(_confirmations.Percentile(50)));
+            ["trips", Id],
+            ("ms", _confirmations.Percentile(50)));
         await AcknowledgedAsync(stop);
     }
 
@@ -128,8 +129,7 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
             .. _stops[..^1].Select(each => LegOf(each, NeighbourOf(each.Evse, booked))),
             LegOf(last, last.Evse),
         ];
-        Latencies rejection = new();
-        JsonElement answer = await rejection.MeasureAsync(() => bruno.ReserveLegsAsync(legs, stop));
+        JsonElement answer = await bruno.ReserveLegsAsync(legs, stop);
         bool isExplained = Text(answer, "code") == "OCCUPIED"
             && Text(answer, "why").Contains(last.Evse.ToString(), StringComparison.Ordinal);
         TransactionAnswer? rejected = await world.UntilAsync(
@@ -140,7 +140,8 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
             found => found is not null,
             stop);
         RefusedId = rejected!.Id.ToString();
-        int stillHeld = await world.C.Public.Trips().Where(trip => trip.Home == world.B.Id)
+        int stillHeld = await world.C.Public.Trips()
+            .Where(trip => trip.Home == world.B.Id && trip.Legs.Count() == legs.Length)
             .SelectMany(trip => trip.Legs)
             .CountAsync(leg => leg.State is LegState.Held or LegState.Accepted, stop);
         world.Prove(
@@ -153,7 +154,8 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
                 + $"Alice's charge point in {world.Data.TownOf(last.Evse)} at "
                 + $"{Display.Clock(last.Window.From)}, so the ledger rejects his whole trip and "
                 + "holds none of the stops."),
-            EvidenceLink.Transaction(RefusedId).DecidedIn(rejection.Percentile(50)));
+            ["trips", RefusedId],
+            ("count", legs.Length));
     }
 
     /// <summary>Times reservations of the same stops on the following days.</summary>
@@ -184,7 +186,8 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
                 ConfirmationLimitMs,
                 $"Bruno reserves the same route on each of the next {MeasuredTrips} days. The "
                 + $"median reservation takes {_confirmations.Percentile(50):F0} ms."),
-            new EvidenceLink(["trips"]).DecidedIn(_confirmations.Percentile(50)));
+            [],
+            ("count", _confirmations.Count));
     }
 
     /// <summary>
@@ -235,8 +238,7 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
                 world.Backends is null
                     ? "Each charging station acknowledges its reservation."
                     : $"The charging stations of {world.A.Name} and {world.B.Name} acknowledge "
-                        + "their reservations."),
-            EvidenceLink.Trip(Id));
+                        + "their reservations."));
     }
 
     private static IEnumerable<string> Acknowledged(StationAnswer[][] stations) =>

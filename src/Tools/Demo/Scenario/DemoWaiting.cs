@@ -43,7 +43,7 @@ internal sealed class DemoWaiting(DemoWorld world, DemoCar first, DemoCar second
         bool isSameStop = before.Evse == after.Evse && before.Window == after.Window;
         world.Prove(
             isSameStop ? criterion : criterion with { Passed = false, IsAdvisory = false },
-            EvidenceLink.Trip(served).DecidedIn(servedMs));
+            ["trips", served]);
     }
 
     /// <summary>Waits until the third company's ledger shows a trip's leg in a state.</summary>

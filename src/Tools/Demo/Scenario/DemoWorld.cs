@@ -217,10 +217,10 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     }
 
     /// <summary>Records a result and prints it as a line of the story.</summary>
-    public void Prove(Criterion criterion, EvidenceLink evidence)
+    public void Prove(Criterion criterion, string[]? page = null, params (string, double)[] values)
     {
         Record(criterion);
-        _checks = _checks.Add(new DemoCheck(criterion, evidence));
+        _checks = _checks.Add(new DemoCheck(criterion, page ?? [], values));
         display.Check(criterion);
     }
 
