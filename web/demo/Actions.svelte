@@ -6,26 +6,23 @@
   import Scale from '@lucide/svelte/icons/scale';
   import ZapOff from '@lucide/svelte/icons/zap-off';
   import { t } from './demo.texts';
-  import Forgery from './Forgery.svelte';
-  import Race from './Race.svelte';
-  import type { Result } from './state';
+  import Outcome from './Outcome.svelte';
+  import type { Activity } from './state';
 
   interface Props {
-    busy: string | null;
-    results: Result[];
+    activity: Activity | null;
     isLocked: boolean;
     /** Whether the network has as many companies as the demo offers. */
     isFull: boolean;
     act: (name: string) => Promise<void>;
   }
-  const { busy, results, isLocked, isFull, act }: Props = $props();
+  const { activity, isLocked, isFull, act }: Props = $props();
 
   const buttons = [
     ['race', Flag], ['break', ZapOff], ['tamper', FilePen], ['add', Plus], ['skip', FastForward],
     ['close', Scale],
   ] as const;
-  const warnings = ['failed', 'noQuorum', 'needsAll'];
-  const progress = $derived(`busy.${busy?.split('/')[0] ?? ''}`);
+  const own = $derived(buttons.some(([name]) => name === activity?.action) ? activity : null);
 </script>
 
 <section class="card" aria-label={$t('actions')}>
@@ -42,20 +39,8 @@
       </button>
     {/each}
   </div>
-  <div class="results small" role="log" aria-label={$t('results')}>
-    {#if t.has(progress)}
-      <p class="note">{$t(progress)}</p>
-    {:else if results.length === 0}
-      <p class="soft">{$t('hint')}</p>
-    {/if}
-    {#each busy === null ? results : results.slice(0, 1) as { id, code, values, race, forgery }, i (id)}
-      {const tone = $derived(warnings.includes(code) ? 'bad' : 'good')}
-      {const isNewest = $derived(i === 0 && busy === null)}
-      <p class={isNewest ? ['note', tone] : 'soft'}>{$t(`result.${code}`, values)}</p>
-      {#if isNewest && race}<Race trips={race} />{/if}
-      {#if isNewest && forgery}<Forgery {forgery} />{/if}
-    {/each}
-  </div>
+  <Outcome activity={own} />
+  {#if own === null}<p class="soft small hint">{$t('hint')}</p>{/if}
 </section>
 
 <style>
@@ -71,9 +56,7 @@
     font-size: 0.9rem;
   }
 
-  .results {
-    display: grid;
-    gap: 0.6rem;
+  .hint {
     margin-top: 0.8rem;
   }
 </style>

@@ -1,12 +1,12 @@
 <script lang="ts">
   import Smartphone from '@lucide/svelte/icons/smartphone';
-  import { onMount } from 'svelte';
-  import { readCompanies } from '../explorer/src/load.svelte';
+  import { onMount, untrack } from 'svelte';
   import { live, names } from '../explorer/src/world';
   import { integer } from '../shared/format';
   import { HttpError } from '../shared/http';
   import { language, when } from '../shared/reader';
   import { resource } from '../shared/resource.svelte';
+  import { track } from '../shared/track';
   import Badge from '../shared/ui/Badge.svelte';
   import Shell from '../shared/ui/Shell.svelte';
   import Actions from './Actions.svelte';
@@ -16,7 +16,9 @@
   import Debts from './Debts.svelte';
   import { t } from './demo.texts';
   import LiveMap from './LiveMap.svelte';
-  import { appAddress, explorerAddress, pollMs, readState, startAction, type State } from './state';
+  import {
+    appAddress, explorerAddress, pollMs, readState, startAction, type Activity, type State,
+  } from './state';
   import Trips from './Trips.svelte';
 
   const founders = 3;
@@ -29,27 +31,52 @@
     return () => live.stop();
   });
 
-  const connections = $derived($live.connections);
-  const members = $derived($live.network?.members.length ?? 0);
-  $effect(() => {
-    if (connections > 0 && members > 0) {
-      // A failure means that the node is gone, so another connection follows.
-      readCompanies().then(({ items }) => names.renew(items), () => {});
-    }
+  const demo = $derived(loaded.data);
+  const isStale = $derived(loaded.error !== null);
+
+  // The names come with the state, so that no company is ever shown by its ID.
+  const members = $derived(demo?.companies.length);
+  $effect.pre(() => {
+    track(members);
+    untrack(() => names.renew(demo?.companies ?? []));
   });
 
   /** The action that was just requested, and the last state from before it. */
   let requested = $state.raw<{ name: string; before?: State | undefined }>();
-  const demo = $derived(loaded.data);
+  /** The last request, if the demo did not accept it. */
+  let rejected = $state.raw<Activity>();
   const busy = $derived(
     requested && (requested.before ?? demo) === demo ? requested.name : demo?.busy ?? null);
-  const isLocked = $derived(busy !== null || demo?.mode === 'Story' || loaded.error !== null);
+  const isLocked = $derived(busy !== null || demo?.mode === 'Story' || isStale);
+  const activity = $derived.by((): Activity | null => {
+    if (isStale) {
+      return rejected ?? null;
+    }
+    if (busy !== null) {
+      return { action: busy };
+    }
+    return rejected ?? (demo?.result ? { action: demo.result.action, result: demo.result } : null);
+  });
+
+  // An action is running after all: its response was lost, or another tab has started it.
+  $effect(() => {
+    if (demo?.busy) {
+      rejected = undefined;
+    }
+  });
 
   async function act(name: string) {
-    requested = { name };
-    // The next state shows the reason for a failure: the demo is busy, or has ended.
-    await startAction(name).catch(() => {});
-    requested = { name, before: demo };
+    if (isLocked) {
+      return;
+    }
+    [requested, rejected] = [{ name }, undefined];
+    try {
+      await startAction(name);
+      requested = { name, before: demo };
+    } catch (error) {
+      const code = error instanceof HttpError && error.status === 409 ? 'notNow' : 'notSent';
+      [requested, rejected] = [undefined, { action: name, result: { code } }];
+    }
     loaded.refresh();
   }
 </script>
@@ -71,7 +98,7 @@
             <Badge text={$t('quorum', { votes, mayFail, mayLie })} />
           {/if}
         </div>
-        {#if loaded.error !== null}
+        {#if isStale}
           {const isRejected = $derived(
             loaded.error instanceof HttpError && loaded.error.status === 403,
           )}
@@ -84,7 +111,7 @@
           <p class="soft" role="status">{$t(demo ? `mode.${demo.mode}` : 'loading')}</p>
         {/if}
       </div>
-      {#if demo?.mode !== 'Story' && demo?.companies[0]?.node === 'up'}
+      {#if !isStale && demo?.mode !== 'Story' && demo?.companies[0]?.node === 'up'}
         <a class="button primary" href={appAddress('driver', $language)} target="_blank">
           <Smartphone aria-hidden="true" />{$t('open.driver')}
         </a>
@@ -96,24 +123,26 @@
     </div>
 
     {#if demo}
-      <Companies companies={demo.companies} {isLocked} {act} />
+      <Companies companies={demo.companies} {activity} {isStale} {isLocked} {act} />
       <Chain />
       <div class="columns">
         <LiveMap
-          towns={demo.towns}
-          cars={demo.cars}
+          towns={isStale ? [] : demo.towns}
+          cars={isStale ? [] : demo.cars}
           visitorTown={demo.visitorTown}
-          clock={$t('clock', {
+          clock={isStale ? $t('node.unknown') : $t('clock', {
             time: $when(demo.nowMs, 'minute'), factor: integer(demo.factor, $language),
           })}
         />
         <div class="stack">
-          <Actions {busy} results={demo.results} isFull={demo.quorum.isFull} {isLocked} {act} />
+          <Actions {activity} isFull={demo.quorum.isFull} {isLocked} {act} />
           <Debts money={demo.money} />
         </div>
-        <Checks checks={demo.checks} decisions={demo.decisions} isRunning={demo.mode === 'Story'} />
+        <div class="checks">
+          <Checks checks={demo.checks} decisions={demo.decisions} isRunning={demo.mode === 'Story'} />
+        </div>
+        {#if !isStale}<div class="trips"><Trips cars={demo.cars} /></div>{/if}
       </div>
-      <Trips cars={demo.cars} />
     {/if}
   </Shell>
 </div>
@@ -157,6 +186,15 @@
   @media (min-width: 1100px) {
     .columns {
       grid-template-columns: minmax(0, 1.2fr) minmax(0, 1.1fr) minmax(0, 1fr);
+      grid-template-rows: auto 1fr;
+    }
+
+    .checks {
+      grid-row: span 2;
+    }
+
+    .trips {
+      grid-column: span 2;
     }
   }
 </style>

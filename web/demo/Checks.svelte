@@ -1,9 +1,9 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import X from '@lucide/svelte/icons/x';
-  import { integer } from '../shared/format';
   import { language } from '../shared/reader';
   import { t } from './checks.texts';
+  import { measuredOf, quantity } from './measured';
   import { explorerAddress, type Check as Checked, type Decisions } from './state';
 
   interface Props {
@@ -14,7 +14,7 @@
   const { checks, decisions, isRunning }: Props = $props();
 
   const passed = $derived(checks.filter((each) => each.passed).length);
-  const time = (ms: number) => `${integer(Math.round(ms), $language)}\u00a0ms`;
+  const time = (ms: number) => quantity(ms, 'ms', $language);
 </script>
 
 <section class="card" aria-label={$t('checks')}>
@@ -30,17 +30,20 @@
     </p>
   {/if}
   <ol>
-    {#each checks as { id, passed, measured, evidence } (id)}
-      {const key = $derived(`check.${id}`)}
-      {const Icon = $derived(passed ? Check : X)}
-      <li class={{ bad: !passed }}>
-        <Icon role="img" aria-label={$t(passed ? 'mark.passed' : 'mark.failed')} />
-        <a href={explorerAddress(evidence.page, $language)} target="_blank">
-          {t.has(key) ? $t(key, { n: measured }) : id}
-        </a>
-        {#if evidence.decisionMs !== null}
-          <span class="soft number" title={$t('took')}>{time(evidence.decisionMs)}</span>
-        {/if}
+    {#each checks as check (check.id)}
+      {const key = $derived(`check.${check.id}`)}
+      {const claim = $derived(t.has(key) ? $t(key) : check.id)}
+      {const Icon = $derived(check.passed ? Check : X)}
+      <li class={{ bad: !check.passed }}>
+        <Icon role="img" aria-label={$t(check.passed ? 'mark.passed' : 'mark.failed')} />
+        <div>
+          {#if check.page.length > 0}
+            <a href={explorerAddress(check.page, $language)} target="_blank">{claim}</a>
+          {:else}
+            {claim}
+          {/if}
+          <p class="soft measured">{measuredOf(check, $language)}</p>
+        </div>
       </li>
     {/each}
   </ol>
@@ -62,9 +65,13 @@
 
   li {
     display: grid;
-    grid-template-columns: auto minmax(0, 1fr) auto;
+    grid-template-columns: auto minmax(0, 1fr);
     gap: 0.35rem;
     padding-block: 0.13rem;
+  }
+
+  .measured {
+    font-size: 0.76rem;
   }
 
   li :global(svg) {

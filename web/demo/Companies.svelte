@@ -4,21 +4,28 @@
   import { language } from '../shared/reader';
   import Badge from '../shared/ui/Badge.svelte';
   import { t } from './demo.texts';
-  import { appAddress, type Member } from './state';
+  import Outcome from './Outcome.svelte';
+  import { appAddress, type Activity, type Member } from './state';
 
   interface Props {
     companies: Member[];
+    activity: Activity | null;
+    /** Whether the demo has stopped responding, so that the nodes' states are unknown. */
+    isStale: boolean;
     isLocked: boolean;
     act: (name: string) => Promise<void>;
   }
-  const { companies, isLocked, act }: Props = $props();
+  const { companies, activity, isStale, isLocked, act }: Props = $props();
 
-  const tones = { up: 'calm', starting: 'wait', down: 'bad' } as const;
+  const tones = { up: 'calm', starting: 'wait', down: 'bad', unknown: 'wait' } as const;
 </script>
 
 <ul class={['grid', { many: companies.length > 3 }]} aria-label={$t('companies')}>
-  {#each companies as { id, name, node, isLeader, height, stateRoot } (id)}
-    {const verb = $derived(node === 'up' ? 'stop' : 'start')}
+  {#each companies as company (company.id)}
+    {const { id, name, height, stateRoot } = $derived(company)}
+    {const node = $derived(isStale ? 'unknown' : company.node)}
+    {const isLeader = $derived(company.isLeader && !isStale)}
+    {const verb = $derived(company.node === 'up' ? 'stop' : 'start')}
     <li class={['card', { leader: isLeader, down: node === 'down' }]} aria-label={name}>
       <div>
         <p class="row">
@@ -29,7 +36,7 @@
           {#if node === 'up'}
             <a href={appAddress(`staff/${id}`, $language)} target="_blank">{$t('open.staff')}</a>
           {/if}
-          {#if height !== null && stateRoot !== null}
+          {#if !isStale && height !== null && stateRoot !== null}
             {$t('head', { height: integer(height, $language), root: stateRoot.slice(0, 6) })}
           {/if}
         </p>
@@ -41,6 +48,7 @@
         disabled={isLocked}
         onclick={() => act(`${verb}/${id}`)}>{$t(`action.${verb}`)}</button
       >
+      <Outcome activity={activity?.action.endsWith(`/${id}`) ? activity : null} />
     </li>
   {/each}
 </ul>
@@ -67,10 +75,11 @@
   }
 
   li {
-    display: flex;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-content: start;
     align-items: center;
-    justify-content: space-between;
-    gap: 0.5rem;
+    column-gap: 0.5rem;
     padding-block: 0.65rem;
   }
 

@@ -2,7 +2,7 @@
   import { integer, money } from '../shared/format';
   import { language } from '../shared/reader';
   import { t } from './demo.texts';
-  import { explorerAddress, type Forgery } from './state';
+  import type { Forgery } from './state';
 
   const { forgery }: { forgery: Forgery } = $props();
 
@@ -11,23 +11,20 @@
 
 <div class="note bad">
   <p>
-    <a href={explorerAddress(['blocks', forgery.height], $language)} target="_blank">
-      {$t('forgery.block', { height: integer(forgery.height, $language) })}</a>
+    <strong>{$t('forgery.block', { height: integer(forgery.height, $language) })}</strong>
     <del>{amount(forgery.original)}</del> → <ins>{amount(forgery.forged)}</ins>
   </p>
   <ul>
     {#each forgery.reasons as reason (reason)}
       {const key = $derived(`reason.${reason}`)}
-      <li>{t.has(key) ? $t(key) : reason}</li>
+      <li>{$t(t.has(key) ? key : 'reason.other')}</li>
     {/each}
   </ul>
 </div>
 
 <style>
-  a {
+  strong {
     margin-right: 0.5rem;
-    color: inherit;
-    font-weight: 650;
   }
 
   ins {

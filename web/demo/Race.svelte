@@ -12,9 +12,9 @@
 
 <table aria-label={$t('race')}>
   <tbody>
-    {#each trips as { driver, evidence, stops } (driver)}
+    {#each trips as { driver, trip, stops } (driver)}
       <tr>
-        <th scope="row"><a href={explorerAddress(evidence.page, $language)} target="_blank">{driver}</a></th>
+        <th scope="row"><a href={explorerAddress(['trips', trip], $language)} target="_blank">{driver}</a></th>
         {#each stops as { town, company, state }, i (i)}
           <td>
             <div><CompanyMark id={company} /> {town}</div>

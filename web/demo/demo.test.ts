@@ -5,6 +5,7 @@ import type { Entry } from '../explorer/src/api';
 import type { FeedItem } from '../explorer/src/blockFeed';
 import { fold, isNews } from './chain';
 import { t } from './checks.texts';
+import { measuredOf } from './measured';
 
 const entryOf = (kind: string, code: string, ...effects: string[]) => ({
   effects: [],
@@ -45,6 +46,18 @@ test('the page has a text for each check of the demo, and for no other', () => {
 
   const ids = new Set(Array.from(source.matchAll(created), ([, id = '']) => id));
 
-  expect(Object.keys(t.table).filter((key) => key.startsWith('check.')).sort()).toEqual(
-    [...ids].filter((id) => !onlyInTheTable.includes(id)).map((id) => `check.${id}`).sort());
+  for (const prefix of ['check.', 'measured.']) {
+    expect(Object.keys(t.table).filter((key) => key.startsWith(prefix)).sort()).toEqual(
+      [...ids].filter((id) => !onlyInTheTable.includes(id)).map((id) => prefix + id).sort());
+  }
+});
+
+test.each([
+  ['leg-replaced', 'ms', { n: 1234.4, amount: 836 }, 'Substituído em 1.234 ms, com multa de R$ 8,36'],
+  ['ocpi-trip-cdr', 'cents', { n: 6286, of: 6287 }, 'R$ 62,86 no backend e R$ 62,87 na blockchain'],
+  ['sessions', 'sessions', { n: 2, of: 3, wh: 87_100 }, '2 de 3 recargas, com 87,1 kWh no total'],
+])('the measurements of %s are in the reader’s format', (id, unit, values, expected) => {
+  const text = measuredOf({ id, unit, values, passed: true, page: [] }, 'pt-BR');
+
+  expect(text.replaceAll('\u00a0', ' ')).toBe(expected);
 });

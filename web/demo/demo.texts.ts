@@ -22,6 +22,7 @@ export const t = texts({
   ],
   'open.driver': ['Open the driver app', 'Abrir o app do motorista'],
   'open.explorer': ['Explorer', 'Explorador'],
+  'open.result': ['See it in the explorer', 'Ver no explorador'],
   'open.staff': ['Staff app', 'App da equipe'],
   clock: ['{time}, at {factor}× speed', '{time}, velocidade {factor}×'],
 
@@ -57,10 +58,10 @@ export const t = texts({
   'node.up': ['Running', 'Ativa'],
   'node.starting': ['Starting…', 'Iniciando…'],
   'node.down': ['Stopped', 'Parada'],
+  'node.unknown': ['No connection', 'Sem conexão'],
   head: ['Block {height}, state {root}', 'Bloco {height}, estado {root}'],
 
   actions: ['Try it', 'Experimente'],
-  results: ['Results', 'Resultados'],
   hint: [
     'The companies take turns as the leader. Stop any of them, and watch the others carry on.',
     'As empresas se revezam na liderança. Pare qualquer uma e veja as outras continuarem.',
@@ -144,8 +145,8 @@ export const t = texts({
     'Nenhuma recarga foi cobrada ainda, então não há valor a alterar.',
   ],
   'result.added': [
-    '{company} found the network by multicast, was admitted by vote, caught up, and has voted for block {height}.',
-    '{company} encontrou a rede por multicast, foi admitida por votação, atualizou-se e votou no bloco {height}.',
+    '{company} found the network by multicast, was admitted by vote in block {height}, and has caught up.',
+    '{company} encontrou a rede por multicast, foi admitida por votação no bloco {height} e já se atualizou.',
   ],
   'result.needsAll': [
     'Start the stopped companies before you add one.',
@@ -155,6 +156,14 @@ export const t = texts({
   'result.failed': [
     'The action did not finish, and the terminal shows why.',
     'A ação não foi concluída, e o terminal mostra o motivo.',
+  ],
+  'result.notSent': [
+    'The demo did not respond to this request. Try again when it does.',
+    'A demonstração não respondeu a este pedido. Tente de novo quando ela voltar.',
+  ],
+  'result.notNow': [
+    'Another action was still running, so this one did not start. Try again.',
+    'Outra ação ainda estava em andamento, então esta não começou. Tente de novo.',
   ],
 
   race: ['The stops of both trips', 'As paradas das duas viagens'],
@@ -175,6 +184,7 @@ export const t = texts({
     'The copy no longer matches the checkpoint that the companies signed.',
     'A cópia não corresponde mais ao checkpoint que as empresas assinaram.',
   ],
+  'reason.other': ['Another check of the audit fails.', 'Outra verificação da auditoria falha.'],
 
   'legend.available': ['Available:', 'Disponível:'],
   map: ['Map of the cars and chargers', 'Mapa dos carros e carregadores'],
@@ -189,7 +199,7 @@ export const t = texts({
   'trips.none': ['No car has reserved a trip yet.', 'Nenhum carro reservou uma viagem ainda.'],
   'car.driving': ['Driving to {town}', 'A caminho de {town}'],
   'car.charging': ['Charging in {town}', 'Carregando em {town}'],
-  'car.parked': ['Parked in {town}', 'No estacionamento em {town}'],
+  'car.parked': ['Parked in {town}', 'Estacionado em {town}'],
   battery: ['Battery', 'Bateria'],
 
   blocks: ['Blocks decided by Paxos', 'Blocos decididos pelo Paxos'],

@@ -41,16 +41,14 @@ export interface Money {
   debts: { period: number; from: string; to: string; amount: number; currency: string }[];
 }
 
-export interface Evidence {
-  page: string[];
-  decisionMs: number | null;
-}
-
 export interface Check {
   id: string;
   passed: boolean;
-  measured: number;
-  evidence: Evidence;
+  /** The unit of the values `n` (measured) and `of` (expected, or the target). */
+  unit: string;
+  /** The explorer's page that shows the claim; empty if no page does. */
+  page: string[];
+  values: Record<string, number>;
 }
 
 export interface Decisions {
@@ -69,7 +67,7 @@ export interface Quorum {
 
 export interface RaceTrip {
   driver: string;
-  evidence: Evidence;
+  trip: string;
   stops: { town: string; company: string; state: 'reserved' | 'taken' | 'released' }[];
 }
 
@@ -82,13 +80,20 @@ export interface Forgery {
 }
 
 export interface Result {
-  id: number;
+  action: string;
   code: 'stopped' | 'started' | 'noQuorum' | 'lastNode' | 'moved' | 'broken' | 'race' | 'noCharger'
     | 'skipped' | 'atStop' | 'closed' | 'closedEven' | 'tampered' | 'noCdr' | 'added' | 'needsAll'
-    | 'full' | 'failed';
+    | 'full' | 'failed' | 'notSent' | 'notNow';
   values: Record<string, string>;
+  page: string[] | null;
   race: RaceTrip[] | null;
   forgery: Forgery | null;
+}
+
+/** An action that is running, or has ended with a result. */
+export interface Activity {
+  action: string;
+  result?: Pick<Result, 'code'> & Partial<Result>;
 }
 
 export interface State {
@@ -101,7 +106,7 @@ export interface State {
   cars: Car[];
   visitorTown: string | null;
   money: Money | null;
-  results: Result[];
+  result: Result | null;
   checks: Check[];
   decisions: Decisions | null;
   quorum: Quorum;

@@ -10,7 +10,7 @@ public sealed class DemoTests(OutsideNetwork network)
     : IClassFixture<OutsideNetwork>
 {
     [Fact(Timeout = 2 * Waiting.TestMs)]
-    public async Task More_companies_join_and_carry_on_without_the_leader()
+    public async Task The_clock_waits_for_a_car_and_more_companies_carry_on_without_the_leader()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
         (int companies, int survivors) = CheckLevel.IsLong ? (10, 7) : (4, 3);
@@ -21,6 +21,11 @@ public sealed class DemoTests(OutsideNetwork network)
             OutsideProcess.Today,
             ["demo", "--once", "--keep", "--companies", $"{companies}", "--json", file],
             ("TMPDIR", kept));
+        if (OperatingSystem.IsLinux())
+        {
+            await DelayAliceAsync(running, stop);
+        }
+
         Ended demo = await running.EndAsync(stop);
 
         Assert.True(demo.ExitCode == 0, demo.ToString());
@@ -35,6 +40,26 @@ public sealed class DemoTests(OutsideNetwork network)
         Assert.Equal(1, measured["tampering-detected"]);
         string folder = Directory.GetDirectories(kept, "tomada-demo-*").Single();
         await AssertResponsesAsync(Path.Combine(folder, "br-aaa", "node"), stop);
+    }
+
+    /// <summary>Freezes her car on the road, until the clock runs in real time.</summary>
+    private static async Task DelayAliceAsync(OutsideProcess demo, CancellationToken stop)
+    {
+        await demo.Lines.ReadAllAsync(stop).FirstAsync(line => line.Contains("Leaves"), stop);
+        using HttpClient http =
+            new() { BaseAddress = new(demo.Output.Split().First(word => word.StartsWith("http"))) };
+        await demo.FreezeChildAsync("car-1.json", async () =>
+        {
+            // The clock is ahead of the wall by an hour only after it has sped up.
+            for (bool isWaiting = false; !isWaiting; await Task.Delay(100, stop))
+            {
+                JsonNode clock =
+                    JsonNode.Parse(await http.GetStringAsync("/v1/network", stop))!["clock"]!;
+                TimeSpan ahead = (DateTimeOffset)clock["now"]! - TimeProvider.System.GetUtcNow();
+                Assert.True(ahead < TimeSpan.FromDays(1), "The clock did not wait for the car.");
+                isWaiting = ahead > TimeSpan.FromHours(1) && (int)clock["factor"]! == 1;
+            }
+        });
     }
 
     /// <summary>The demo's ledger has every kind of record, which generated clients must read.

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Threading.Channels;
 
@@ -111,6 +112,38 @@ internal sealed class OutsideProcess : IAsyncDisposable
     public void PressControlC() => Assert.Equal(0, Kill(_process.Id, Interrupt));
 
     public void Terminate() => Assert.Equal(0, Kill(_process.Id, Termination));
+
+    /// <summary>Stops the child with this text in its arguments while work runs.</summary>
+    public async Task FreezeChildAsync(string argument, Func<Task> work)
+    {
+        const int Stop = 19, Continue = 18;
+        int child = int.Parse(Path.GetFileName(Directory.GetDirectories("/proc").Single(each =>
+            ReadOrEmpty($"{each}/status").Contains($"\nPPid:\t{Id}\n", StringComparison.Ordinal)
+            && ReadOrEmpty($"{each}/cmdline").Contains(argument, StringComparison.Ordinal))),
+            CultureInfo.InvariantCulture);
+        Assert.Equal(0, Kill(child, Stop));
+        try
+        {
+            await work();
+        }
+        finally
+        {
+            Assert.Equal(0, Kill(child, Continue));
+        }
+
+        static string ReadOrEmpty(string file)
+        {
+            try
+            {
+                return File.ReadAllText(file);
+            }
+            catch (IOException)
+            {
+                // It is not a process, or has exited.
+                return "";
+            }
+        }
+    }
 
     /// <summary>SIGKILL: what a power cut does to a process.</summary>
     public async Task KillAsync()

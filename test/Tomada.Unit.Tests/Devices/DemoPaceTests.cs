@@ -7,6 +7,7 @@ public sealed class DemoPaceTests
     [Theory]
     [InlineData(1)]
     [InlineData(7)]
+    [InlineData(30)]
     public void The_clock_never_runs_far_into_the_visitors_stop(int voteSeconds)
     {
         for (int minutes = 1; minutes < 3 * 24 * 60; minutes += 7)
@@ -36,6 +37,24 @@ public sealed class DemoPaceTests
         Pace.WatchingFactor,
         Pace.Choose(new() { IsActing = true, UntilStop = TimeSpan.FromDays(1) }).Factor);
 
+    [Theory]
+    [InlineData(12, 120)]
+    [InlineData(2, 60)]
+    [InlineData(0, 1)]
+    [InlineData(-5, 1)]
+    public void The_clock_waits_for_a_car_that_is_still_reserving(int minutesLeft, int factor)
+    {
+        PaceFacts facts = new()
+        {
+            IsWatched = true,
+            Reaction = TimeSpan.FromSeconds(2),
+            UntilDeparture = TimeSpan.FromMinutes(minutesLeft),
+        };
+
+        Assert.Equal(factor, Pace.Choose(facts).Factor);
+        Assert.InRange(Pace.Choose(facts with { IsSkipping = true }).Factor, 1, 2 * factor);
+    }
+
     [Fact]
     public void Play_keeps_its_speed_except_during_a_skip()
     {
@@ -54,9 +73,11 @@ public sealed class DemoPaceTests
     private static (TimeSpan Late, int Seconds) Approach(TimeSpan left, int voteSeconds)
     {
         int seconds = 0;
-        while (Pace.Choose(new() { UntilStop = left }) is { Mode: PaceMode.Approaching } pace)
+        TimeSpan vote = TimeSpan.FromSeconds(voteSeconds);
+        while (Pace.Choose(new() { UntilStop = left, Reaction = vote })
+            is { Mode: PaceMode.Approaching } pace)
         {
-            left -= TimeSpan.FromSeconds(voteSeconds) * pace.Factor;
+            left -= vote * pace.Factor;
             seconds += voteSeconds;
         }
 
