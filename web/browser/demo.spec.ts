@@ -9,8 +9,8 @@ import { expect as usualExpect, looksWellNow, test, useLanguage } from './test';
 
 // An action of the demo may take two minutes before it reports a failure.
 const actionLimitMs = 150_000;
-/** The whole visit takes under four minutes. */
-const visitLimitMs = 720_000;
+/** The whole visit takes about five minutes on an idle machine. */
+const visitLimitMs = 1_500_000;
 const expect = usualExpect.configure({ timeout: actionLimitMs });
 
 const addedChecks = ['trip-without-leader', 'leader-caught-up', 'tampering-detected'];
@@ -28,8 +28,32 @@ const releasedChecks = [
   'node-memory', 'total-time',
 ];
 
+/** What a stranger must see on the page that a check links to. No other check has a link. */
+const claims: Record<string, RegExp[]> = {
+  'All three sign the same genesis block': [
+    /Genesis block.+signed by all 3 founders/, /Aratu Energia Signature.+Baobá Recarga Signature.+Caju Mobilidade Signature/,
+  ],
+  'Alice’s route needs all three companies': [/Operator Aratu.+Operator Baobá.+Operator Caju/],
+  'One transaction reserves all her stops': [/requested a trip with 3 stops.+The trip is confirmed/],
+  'Bruno loses one stop, and so gets none': [
+    /rejected because the time is already reserved/, /Stop 1 .+ Released.+Stop 2 .+ Released.+Stop 3 .+ Released/,
+  ],
+  'A canceled stop goes to the waiting list': [/the trip is on the waiting list.+The trip is confirmed/],
+  'A broken charger is replaced': [/Not honored.+Replaced by the trip.+Penalty/],
+  'Alice’s sessions are on the blockchain': [/(Session Completed.+?kWh.+){3}/],
+  'Bruno charges without a reservation': [/company Baobá Recarga Operator Caju Mobilidade.+Ad hoc session/],
+  'Each bill is within its reserved price': [/(Maximum cost R\$.+?CDR R\$.+){3}/],
+  'The third company decides a dispute': [/Disputed by Aratu Energia.+Votes Caju Mobilidade: credit/],
+  'The netted balances add up to zero': [/Aratu Energia -R\$.+The balances add up to R\$0\.00/],
+  'Each payee confirms its payment': [/(R\$[\d.]+ Confirmed.+){2}/],
+};
+
+/** These checks show amounts of money, which their pages must show too. */
+const amountsOnPage = /^(A broken|Bruno charges|The third|The netted)/;
+
 const company = (page: Page, name: string) => page.getByRole('listitem', { name });
-const result = (page: Page) => page.getByRole('log').locator('p').first();
+const outcome = (page: Page) => page.locator('.outcome:has(.note)');
+const result = (page: Page) => outcome(page).locator('p').first();
 const checks = (page: Page) => page.getByRole('region', { name: /^(Checks|Verificações)/ });
 const blocks = (page: Page) => page.getByRole('region', { name: /^Blocks/ }).getByRole('listitem');
 
@@ -44,6 +68,27 @@ async function openTab(page: Page, link: Locator): Promise<Page> {
   const opened = page.context().waitForEvent('page');
   await link.click();
   return opened;
+}
+
+/** Opens a link to the explorer, and looks for a claim there. */
+async function follow(page: Page, link: Locator, shown: (RegExp | string)[]): Promise<void> {
+  const explorer = await openTab(page, link);
+  const text = async () => (await explorer.getByRole('main').innerText()).replace(/\s+/g, ' ');
+  for (const each of shown) {
+    await expect.poll(text).toMatch(each);
+  }
+  await explorer.close();
+}
+
+async function read<T>(page: Page, path: string): Promise<T> {
+  return await (await page.request.get(new URL(path, page.url()).href)).json() as T;
+}
+
+/** Lists why the ledger has rejected transactions, oldest first. */
+async function rejections(page: Page): Promise<string[]> {
+  const { items } =
+    await read<{ items: { outcome: { code: string } }[] }>(page, '/v1/transactions?outcome=REFUSED');
+  return items.map((each) => each.outcome.code).reverse();
 }
 
 async function clockOf(page: Page, link: string): Promise<{ now: string; factor: number }> {
@@ -74,6 +119,10 @@ async function watchTraffic(page: Page): Promise<void> {
   await expect(page.getByText('Paxos leader')).toHaveCount(1);
   await expect(blocks(page).filter({ hasText: /routine blocks/ }).first()).toBeVisible();
   await expect(page.getByRole('img', { name: /^Messias.+Caju Mobilidade: / })).toBeVisible();
+
+  // The checks have caused these two: Bruno's trip, and a reservation while a payment was overdue.
+  await expect(page.getByRole('region', { name: 'Trips' }).getByRole('link')).toHaveCount(7);
+  expect(await rejections(page)).toEqual(['WINDOW_TAKEN', 'LIMIT_EXCEEDED']);
 }
 
 async function readChecks(page: Page): Promise<void> {
@@ -81,6 +130,13 @@ async function readChecks(page: Page): Promise<void> {
   await expect(checks(page)).toContainText(`${count} of ${count} passed`);
   await expect(checks(page)).toContainText(/half within [\d,]+\sms/);
   await expect(checks(page).getByRole('img', { name: 'Passed' })).toHaveCount(count);
+  await expect(checks(page).locator('.measured')).toHaveText(Array<RegExp>(count).fill(/^[^{]*\d[^{]*$/));
+  await expect(checks(page).getByRole('link')).toHaveText(Object.keys(claims));
+  for (const [name, shown] of Object.entries(claims)) {
+    const measured = await checks(page).getByRole('listitem').filter({ hasText: name }).innerText();
+    const amounts = amountsOnPage.test(name) ? measured.match(/R\$\d+\.\d\d/g) ?? ['an amount'] : [];
+    await follow(page, checks(page).getByRole('link', { name }), [...shown, ...amounts]);
+  }
 
   // The explorer has another origin, and so its own choice of language.
   await useLanguage(page, 'pt-BR');
@@ -91,17 +147,51 @@ async function readChecks(page: Page): Promise<void> {
   await useLanguage(page, 'en');
 }
 
+async function loseConnection(page: Page): Promise<void> {
+  await page.route('**/demo/actions/**', (route) => route.abort(), { times: 1 });
+  await press(page, 'Tamper with a block', /The demo did not respond to this request/);
+
+  await page.route('**/demo/state*', (route) => route.abort());
+  await expect(page.getByRole('alert')).toContainText('The demo is not responding');
+  await expect(page.getByRole('list', { name: 'Companies' }).locator('.badge'))
+    .toHaveText(Array<string>(3).fill('No connection'));
+  await expect(button(page, 'Open the driver app')).toBeDisabled();
+  await page.unroute('**/demo/state*');
+
+  // The companies have their names before any node has responded.
+  await page.route('**/v1/**', (route) => route.abort());
+  await page.reload();
+  await expect(page.getByRole('list', { name: 'Companies' }).locator('strong'))
+    .toHaveText(['Aratu Energia', 'Baobá Recarga', 'Caju Mobilidade']);
+  await page.unroute('**/v1/**');
+}
+
 async function race(page: Page): Promise<void> {
-  await press(page, 'Race for a charger', /Paxos put \w+ first, so \w+ lost that stop/);
+  let requests = 0;
+  page.on('request', (request) => (requests += Number(request.url().includes('/actions/race'))));
+  await button(page, 'Race for a charger').dblclick();
+  await expect(result(page)).toHaveText(/Paxos put \w+ first, so \w+ lost that stop/);
+  expect(requests).toBe(1);
   await expect(page.getByRole('table', { name: 'The stops of both trips' }).getByRole('row'))
     .toHaveText([/Reserved.+Reserved.+Reserved/, /Released.+Lost.+Released/]);
   await expect(blocks(page).filter({ hasText: /a trip with 3 stops.+rejected/ }).first()).toBeAttached();
+  const [winner, loser] = [outcome(page).getByRole('link').first(), outcome(page).getByRole('link').last()];
+  await follow(page, winner, [/a trip with 3 stops.+The trip is confirmed/]);
+  await follow(page, loser, [/rejected because the time is already reserved/, /(Released.+){3}/]);
+
+  // The stops are at most 120 km apart.
+  const id = (await winner.getAttribute('href'))?.split('/').at(-1) ?? '';
+  const { legs } = await read<{ legs: { window: { from: string; until: string } }[] }>(page, `/v1/trips/${id}`);
+  for (const [i, { window }] of legs.slice(1).entries()) {
+    expect(Date.parse(window.from) - Date.parse(legs[i]?.window.until ?? '')).toBeGreaterThan(7_200_000);
+  }
 }
 
 async function tamper(page: Page): Promise<void> {
   await press(page, 'Tamper with a block', /the audit caught it/);
-  await expect(page.getByRole('log').getByRole('link')).toHaveText(/Block \d+ fails/);
-  await expect(page.getByRole('log').getByRole('listitem'))
+  await expect(outcome(page)).toContainText(/Block \d+ fails\s*R\$[\d.]+ → R\$/);
+  await expect(outcome(page).getByRole('link')).toHaveCount(0);
+  await expect(outcome(page).getByRole('listitem'))
     .toHaveText([/hash in its signed header/, /gives the original price/, /checkpoint/]);
   await looksWellNow(page, 'a forged block');
 }
@@ -111,7 +201,8 @@ async function addCompany(page: Page): Promise<void> {
   await press(page, 'Start Caju Mobilidade', /Caju Mobilidade is back/);
   await expect(page.getByText('Votes for a block: 2 · May fail: 1 · Of those, may lie: 0')).toBeVisible();
   await button(page, 'Add a company').click();
-  await expect(result(page)).toHaveText(/Dendê Elétrica found the network.+voted for block \d+/);
+  await expect(result(page)).toHaveText(/Dendê Elétrica found the network.+admitted by vote in block \d+/);
+  await follow(page, outcome(page).getByRole('link'), [/Dendê Elétrica is now a member/]);
   await expect(page.getByText('Votes for a block: 3 · May fail: 1 · Of those, may lie: 1')).toBeVisible();
 
   // Now nothing is decided without the new company's vote.
@@ -121,9 +212,13 @@ async function addCompany(page: Page): Promise<void> {
 
 async function useChargers(page: Page): Promise<void> {
   await race(page);
-  await press(page, 'Break a charger', /reported a fault over MQTT, so .+ moved/);
+  await button(page, 'Break a charger').click();
+  await expect(result(page)).toHaveText(/A reserved charger fails/);
+  await page.reload();
+  await expect(result(page)).toHaveText(/reported a fault over MQTT, so .+ moved/);
   const [, town = '?'] = /in (.+) reported/.exec(await result(page).innerText()) ?? [];
   await expect(page.getByRole('img', { name: new RegExp(`^${town}.+Out of order`) })).toBeVisible();
+  await follow(page, outcome(page).getByRole('link'), [/Moved from/]);
   await useLanguage(page, 'pt-BR');
   await expect(result(page)).toHaveText(/informou uma falha por MQTT/);
   await looksWellNow(page, 'the live page');
@@ -137,6 +232,7 @@ async function driveToReceipt(page: Page): Promise<void> {
   await app.getByLabel('Vehicle').selectOption('BYD Dolphin 44.9 kWh');
   await button(app, 'Find routes').click();
   await review(app);
+  await expect(app.getByText('R$10.00').first(), 'the no-show fee').toBeAttached();
   await button(app, /^Reserve \d/).click();
   await expect(page.getByText('You have arrived.')).toBeVisible();
   const quoted = priceIn(await app.locator('dt:text("Estimate") + dd').first().innerText());
@@ -163,6 +259,7 @@ async function issueInvoices(page: Page): Promise<void> {
   await expect(page.getByRole('region', { name: 'Who owes whom' })).toContainText(/owes.+R\$/);
   await press(page, 'Close the period', /Period 2 is closed and netted to \d payment/);
   await expect(page.getByText('Period 2, closed and due')).toBeVisible();
+  await follow(page, outcome(page).getByRole('link'), [/Settlement 2.+Payment due/]);
   const app = await openTab(page, company(page, 'Baobá Recarga').getByRole('link'));
   await expect(heading(app, 'Dashboard')).toBeVisible();
   await app.goto(new URL('#/finance/invoices?period=1', app.url()).href);
@@ -181,6 +278,7 @@ async function stopAndStart(page: Page): Promise<void> {
   await press(page, 'Stop Caju Mobilidade', /Too few companies are running/);
   await expect(page.getByRole('status')).toContainText('Too few companies are running');
   await press(page, 'Stop Baobá Recarga', /This node was not stopped/);
+  await expect(company(page, 'Baobá Recarga').locator('.note.bad')).toBeVisible();
   await press(page, 'Start Aratu Energia', /Aratu Energia is back.+at block \d+/);
 }
 
@@ -197,7 +295,8 @@ test('a visitor watches the demo, presses every button, and finishes her jobs', 
   const lines: string[] = [];
   createInterface({ input: demo.stdout }).on('line', (line) => lines.push(line));
   const printed = async (text: string) => {
-    await expect.poll(() => demo.exitCode !== null || lines.join().includes(text)).toBe(true);
+    await expect.poll(() => demo.exitCode !== null || lines.join().includes(text), { timeout: visitLimitMs })
+      .toBe(true);
     expect(lines.join('\n')).toContain(text);
   };
   const links = () => [...new Set(lines.join('\n').match(/http\S+/g))];
@@ -220,6 +319,7 @@ test('a visitor watches the demo, presses every button, and finishes her jobs', 
 
     await test.step('the checks link to their evidence', () => readChecks(page));
     await test.step('cars drive', () => watchTraffic(page));
+    await test.step('the connection is lost', () => loseConnection(page));
     await test.step('a race and a fault', () => useChargers(page));
     await test.step('a forged block', () => tamper(page));
     await test.step('skip ahead', async () => {
@@ -229,6 +329,9 @@ test('a visitor watches the demo, presses every button, and finishes her jobs', 
     });
     await test.step('a driver gets her receipt', () => driveToReceipt(page));
     await test.step('staff issue invoices', () => issueInvoices(page));
+    await test.step('only the race has added a rejection', async () => {
+      expect((await rejections(page)).slice(2)).toEqual(['WINDOW_TAKEN']);
+    });
     await test.step('companies stop and start', () => stopAndStart(page));
     await test.step('a company joins', () => addCompany(page));
     expect(links()).toEqual([link]);

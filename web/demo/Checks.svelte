@@ -70,6 +70,10 @@
     padding-block: 0.13rem;
   }
 
+  a {
+    text-decoration: underline;
+  }
+
   .measured {
     font-size: 0.76rem;
   }

@@ -172,7 +172,7 @@ export const t = texts({
   ],
   'check.unknown-card': ['An unknown card is rejected', 'Um cartão desconhecido é recusado'],
   'measured.unknown-card': ['{n} of {of} attempts rejected', '{n} de {of} tentativas recusadas'],
-  'check.card-session': ['Davi charges ad hoc at another company', 'Davi faz uma recarga avulsa em outra empresa'],
+  'check.card-session': ['Davi charges at another company’s station', 'Davi recarrega na estação de outra empresa'],
   'measured.card-session': ['{n} billed at {amount}', '{n} cobrados em {amount}'],
   'check.ocpi-locations': ['A backend publishes its chargers by OCPI', 'Um backend publica seus carregadores por OCPI'],
   'measured.ocpi-locations': [

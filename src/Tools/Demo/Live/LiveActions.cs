@@ -3,7 +3,6 @@ using Tomada.Audit;
 using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 using Tomada.Primitives;
-using SettlementAnswer = Tomada.Api.Public.SettlementAnswer;
 
 namespace Tomada.Demo.Live;
 
@@ -196,12 +195,8 @@ internal sealed class LiveActions(
         }
 
         await closer.SubmitAsync(new ClosePeriod(money.Period), stop);
-        SettlementAnswer closed = await world.UntilAsync(
-            "the period to be netted",
-            () => closer.Public.SettlementAsync(money.Period, stop),
-            seen => seen.State is PeriodState.Closed or PeriodState.Final,
-            stop);
-        int payments = closed.Payments.Count();
+        int payments =
+            (await world.PeriodAsync(money.Period, PeriodState.Closed, stop)).Payments.Count();
         ActionResult result = ActionResult.Of(
             payments == 0 ? "closedEven" : "closed", ("period", money.Period), ("n", payments));
         return result with { Page = ["settlements", $"{money.Period}"] };

@@ -58,16 +58,14 @@ internal sealed class DemoBackendStop(DemoWorld world, SimulatedCpo backend, Sto
     public void Prove(LegAnswer leg)
     {
         bool isUsed = leg.State == LegState.Fulfilled && !IsLocked();
-        world.Prove(
-            Criterion.Exactly(
-                "ocpi-reservation", isUsed ? 1 : 0, 1, "session",
-                $"The backend of {world.C.Name} locked her charge point with RESERVE_NOW, and her "
-                + "card opened it."));
+        world.Prove(Criterion.Exactly(
+            "ocpi-reservation", isUsed ? 1 : 0, 1, "session",
+            $"The backend of {world.C.Name} locked her charge point with RESERVE_NOW, and her "
+            + "card opened it."));
         LegCdrAnswer cdr = leg.Cdr ?? throw DemoWorld.Failure($"The stop at {Evse} has no CDR.");
-        world.Prove(
-            DemoBackends.Compare(
-                "ocpi-trip-cdr", _cdr!, cdr.EnergyWh, cdr.Total,
-                $"The backend's charge detail record (CDR) and the ledger both bill {cdr.Total}."));
+        world.Prove(DemoBackends.Compare(
+            "ocpi-trip-cdr", _cdr!, cdr.EnergyWh, cdr.Total,
+            $"The backend's charge detail record (CDR) and the ledger both bill {cdr.Total}."));
     }
 
     private bool IsLocked() =>

@@ -16,10 +16,6 @@ namespace Tomada.Demo.Scenario;
 internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, SimulatedBackend emsp)
     : IAsyncDisposable
 {
-    /// <summary>The cards that company A shares from the start: Alice's and the backend's.
-    /// </summary>
-    public const int Cards = 2;
-
     private const int EnergyWh = 3_215;
     private const int DcVolts = 500;
     private const int AcVolts = 230;
@@ -69,17 +65,16 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
                 .Count(evse => evse.Text("status") == "AVAILABLE")),
             count => count >= expected,
             stop);
-        world.Prove(
-            Criterion.Exactly(
-                "ocpi-locations", available, expected, "EVSEs",
-                $"{world.C.Name} and {world.A.Name} each connect a backend by OCPI. The first "
-                + $"publishes {expected} more charge points, and the second receives them."));
+        world.Prove(Criterion.Exactly(
+            "ocpi-locations", available, expected, "EVSEs",
+            $"{world.C.Name} and {world.A.Name} each connect a backend by OCPI. The first "
+            + $"publishes {expected} more charge points, and the second receives them."));
     }
 
     /// <summary>Charges with the card of one backend at an EVSE of the other.</summary>
     public async Task RoamAsync(CancellationToken stop)
     {
-        PlannerEvse evse = (await world.UnusedEvsesAsync(world.C, stop)).MaxBy(PowerOf)!;
+        PlannerEvse evse = (await world.UnusedEvsesAsync(world.C, stop))[0];
         JsonObject sent = await ChargeAsync(evse, stop);
         Cdr? cdr = await world.UntilAsync(
             "the session at the backend to be billed",
@@ -87,12 +82,11 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
                 .FirstOrDefault(each => each.Evse == evse.Id),
             found => found?.State == CdrState.Accepted,
             stop);
-        world.Prove(
-            Compare(
-                "ocpi-card-cdr-at-cpo", sent, cdr!.EnergyWh, cdr.Total,
-                $"Elisa taps a card from the backend of {world.A.Name} at {world.C.Name}, and "
-                + $"charges {CarText.Energy(EnergyWh)}. The ledger bills {cdr.Total}, as does the "
-                + $"backend of {world.C.Name}."));
+        world.Prove(Compare(
+            "ocpi-card-cdr-at-cpo", sent, cdr!.EnergyWh, cdr.Total,
+            $"Elisa taps a card from the backend of {world.A.Name} at {world.C.Name}, and "
+            + $"charges {CarText.Energy(EnergyWh)}. The ledger bills {cdr.Total}, as does the "
+            + $"backend of {world.C.Name}."));
 
         IReadOnlyList<JsonObject> received = await world.UntilAsync(
             $"the CDR to reach the backend of {world.A.Name}",
@@ -184,11 +178,10 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
                 .Select(each => $"{each.Kind} {each.Key}: {each.Text}"));
         }
 
-        world.Prove(
-            Criterion.Exactly(
-                "ocpi-no-faults", faults.Count, 0, "faults",
-                "Both backends received only valid OCPI, and the nodes list no problem for "
-                + "staff."));
+        world.Prove(Criterion.Exactly(
+            "ocpi-no-faults", faults.Count, 0, "faults",
+            "Both backends received only valid OCPI, and the nodes list no problem for "
+            + "staff."));
         faults.ForEach(world.Display.Notice);
     }
 }

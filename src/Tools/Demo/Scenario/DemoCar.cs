@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Tomada.Common;
@@ -103,14 +102,6 @@ internal sealed class DemoCar(DemoWorld world, ChildProcess process)
     /// <summary>Cancels the car's newest trip.</summary>
     public Task<JsonElement> CancelAsync(CancellationToken stop) =>
         AskAsync("cancel", "Cancel", "a cancellation", stop);
-
-    /// <summary>Charges now, without a reservation.</summary>
-    public Task<JsonElement> ChargeAsync(EvseId evse, int kwh, CancellationToken stop) =>
-        RetryAsync(
-            string.Create(CultureInfo.InvariantCulture, $"charge {evse} --kwh {kwh}"),
-            "Charge",
-            "a charging session",
-            stop);
 
     /// <summary>Drives the reserved trip, and yields the car's events.</summary>
     public async IAsyncEnumerable<JsonElement> DriveAsync(

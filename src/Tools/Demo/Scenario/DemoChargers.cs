@@ -38,10 +38,9 @@ internal static class DemoChargers
             each.GetProperty("event").GetString() == "SessionEnded"
             && each.GetProperty("station").GetString() is { } station
             && world.Data.SitesOf(world.B.Id).Any(site => site.Id.Name == station));
-        world.Prove(
-            Criterion.Exactly(
-                "ocpp-sessions", served, 1, "sessions",
-                $"The session at {world.B.Name} ran on a station that supports only OCPP 1.6."));
+        world.Prove(Criterion.Exactly(
+            "ocpp-sessions", served, 1, "sessions",
+            $"The session at {world.B.Name} ran on a station that supports only OCPP 1.6."));
     }
 
     private static async Task<string> ListeningAsync(ChildProcess gateway, CancellationToken stop)

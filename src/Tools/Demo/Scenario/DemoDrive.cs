@@ -43,12 +43,7 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
             world.A, trip.Id, seen => seen.State is TripState.Completed or TripState.Partial, stop);
         Prove([.. ended.Legs]);
         backendStop?.Prove(ended.Legs.Single(leg => world.IsAtBackend(leg.Evse)));
-        await new DemoCharge(world, trip.Bruno).RunAsync(stop);
-        if (world.Options.Ocpp)
-        {
-            await new DemoCard(world).RunAsync(stop);
-        }
-
+        await new DemoCharge(world).RunAsync(stop);
         if (world.Backends is not null)
         {
             await world.Backends.RoamAsync(stop);
@@ -94,7 +89,8 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
                 continue;
             }
 
-            world.Alice.Report(Read(next));
+            CarEvent happened = Read(next);
+            world.Alice.Report(happened);
             if (name == "Charged")
             {
                 _plugged = ++_charged;
@@ -102,8 +98,7 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
 
             if (name != "Departed" || _departed.TrySetResult())
             {
-                world.Display.Copyable(
-                    $"{Display.Clock(Timestamp.Parse(Text(next, "at")))}  {Describe(next)}");
+                world.Display.Copyable(Describe(happened));
             }
         }
     }
@@ -125,38 +120,30 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
                 next.GetProperty("energyWh").GetInt64(), at);
     }
 
-    private string Describe(JsonElement next)
+    private string Describe(CarEvent happened) => happened switch
     {
-        string name = Text(next, "event");
-        if (name == "Departed")
-        {
-            return $"Leaves {world.Data.NameOf(Text(next, "from"))}";
-        }
-
-        string battery = $"{next.GetProperty("socPermille").GetInt32() / 10}%";
-        if (name == "Arrived")
-        {
-            return $"Arrives in {world.Data.NameOf(Text(next, "place"))} with {battery} battery";
-        }
-
-        CompanyId cpo = EvseId.Parse(Text(next, "evse")).Company;
-        return $"Finishes charging at {world.Company(cpo).Name}: "
-            + $"{CarText.Energy(next.GetProperty("energyWh").GetInt64())}, battery at {battery}";
-    }
+        CarEvent.Departed left =>
+            $"{Display.Clock(left.At)}  Leaves {world.Data.NameOf(left.From)}",
+        CarEvent.Arrived came => $"{Display.Clock(came.At)}  Arrives in "
+            + $"{world.Data.NameOf(came.Place)} with {came.SocPermille / 10}% battery",
+        CarEvent.Charged done => $"{Display.Clock(done.At)}  Finishes charging at "
+            + $"{world.Company(done.Evse.Company).Name}: {CarText.Energy(done.EnergyWh)}, battery "
+            + $"at {done.SocPermille / 10}%",
+        _ => "",
+    };
 
     private void Prove(LegAnswer[] legs)
     {
         LegAnswer[] atStations = [.. legs.Where(leg => !world.IsAtBackend(leg.Evse))];
         long energyWh = legs.Sum(leg => leg.Session?.EnergyWh ?? 0);
         bool areAll = atStations.Length == legs.Length;
-        world.Prove(
-            Criterion.Exactly(
-                "station-state-over-mqtt",
-                atStations.Count(ShowedItsStates),
-                atStations.Length,
-                "stations",
-                (areAll ? "Each charge point" : $"The first {atStations.Length} charge points")
-                + " showed RESERVED shortly before her arrival, and then CHARGING."));
+        world.Prove(Criterion.Exactly(
+            "station-state-over-mqtt",
+            atStations.Count(ShowedItsStates),
+            atStations.Length,
+            "stations",
+            (areAll ? "Each charge point" : $"The first {atStations.Length} charge points")
+            + " showed RESERVED shortly before her arrival, and then CHARGING."));
         world.Prove(
             Criterion.Exactly(
                 "sessions",

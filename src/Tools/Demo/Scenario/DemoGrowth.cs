@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Tomada.Api.Public;
 using Tomada.Consensus;
 using Tomada.Ledger;
@@ -63,9 +62,8 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
 
     private async Task ReserveAsync(DemoCompany[] killed, CancellationToken stop)
     {
-        long asked = Stopwatch.GetTimestamp();
-        string id = await trip.ReserveAtRunningAsync(stop);
-        double tookMs = Stopwatch.GetElapsedTime(asked).TotalMilliseconds;
+        Latencies reservation = new();
+        string id = await reservation.MeasureAsync(() => trip.ReserveAtRunningAsync(stop));
         TripAnswer[] seen =
             await Task.WhenAll(world.Up.Select(each => world.ConfirmedAsync(each, id, stop)));
         int stops = trip.Stops.Count(each => !killed.Contains(world.Company(each.Evse.Company)));
@@ -78,16 +76,15 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                 $"The other {seen.Length} choose a new leader, and reserve a trip with {stops} "
                 + "stops."),
             [],
-            ("ms", tookMs));
+            ("ms", reservation.Percentile(50)));
     }
 
-    private async Task<LegCdrAnswer> ChargeAsync(DemoCompany home, CancellationToken stop)
+    private async Task<Cdr> ChargeAsync(DemoCompany home, CancellationToken stop)
     {
         DemoCompany cpo = world.StationOperators.Last(each => each.IsUp && each != home);
-        (DemoCar car, string driver) =
-            home == world.A ? (trip.Alice, "Alice") : (trip.Bruno, "Bruno");
+        string driver = home == world.A ? "Alice" : "Bruno";
         await world.Clock.SetAsync(DemoCharge.ClockFactor, stop);
-        (LegCdrAnswer cdr, _) = await new DemoCharge(world, car).ChargeAsync(cpo, stop);
+        (Cdr cdr, _) = await new DemoCharge(world).ChargeAsync(driver, home, cpo, stop);
         await world.Clock.SetAsync(1, stop);
         Money?[] totals = await Task.WhenAll(world.Up.Select(TotalAtAsync));
         world.Prove(
@@ -101,19 +98,19 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
 
         async Task<Money?> TotalAtAsync(DemoCompany company) => (await world.UntilAsync(
             $"the CDR to reach {company.Name}",
-            async () => (await company.Public.Trips().SelectMany(each => each.Legs)
-                .FirstOrDefaultAsync(leg => leg.Cdr?.Id == cdr.Id, stop))?.Cdr,
+            () => company.Public.FindStateAsync(
+                Tables.Cdrs.Name, $"{cdr.Session}", Cdr.Codec, null, stop),
             found => found is not null,
             stop))?.Total;
     }
 
-    private async Task SettleAsync(LegCdrAnswer cdr, CancellationToken stop)
+    private async Task SettleAsync(Cdr cdr, CancellationToken stop)
     {
         int period = (await world.Up[0].Control.MoneyAsync(stop)).Period;
         await world.Up[0].SubmitAsync(new ClosePeriod(period), stop);
-        await PeriodAsync(period, PeriodState.Closed, stop);
+        await world.PeriodAsync(period, PeriodState.Closed, stop);
         await new DemoPayments(world, trip, period).PayAsync(stop);
-        SettlementAnswer final = await PeriodAsync(period, PeriodState.Final, stop);
+        SettlementAnswer final = await world.PeriodAsync(period, PeriodState.Final, stop);
         world.Prove(
             Criterion.Exactly(
                 "degraded-settlement",
@@ -126,13 +123,6 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
             ["settlements", $"{period}"],
             ("amount", cdr.Total.Amount));
     }
-
-    private Task<SettlementAnswer> PeriodAsync(
-        int period, PeriodState state, CancellationToken stop) => world.UntilAsync(
-        $"period {period} to be settled",
-        () => world.Up[0].Public.SettlementAsync(period, stop),
-        seen => seen.State == state,
-        stop);
 
     private async Task RestartAsync(DemoCompany[] killed, CancellationToken stop)
     {

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 
@@ -32,11 +31,7 @@ internal sealed class DemoJoin(DemoWorld world)
             company.StartNode(isBehind: true);
         }
 
-        await world.UntilAsync(
-            $"the node of {company.Name} to start",
-            () => Task.FromResult(NodeEndpoints.TryLoad(company.DataDirectory)),
-            endpoints => endpoints?.Control is not null,
-            stop);
+        await world.StartedAsync(company, stop);
         StatusAnswer status = await world.UntilAsync(
             $"{company.Name} to find the network",
             () => company.Control.StatusAsync(stop),

@@ -78,15 +78,7 @@ internal sealed class DemoNetwork(DemoWorld world)
 
     private async Task DiscoverAsync(CancellationToken stop)
     {
-        foreach (DemoCompany company in world.Companies)
-        {
-            await world.UntilAsync(
-                $"the node of {company.Name} to start",
-                () => Task.FromResult(NodeEndpoints.TryLoad(company.DataDirectory)),
-                endpoints => endpoints?.Control is not null,
-                stop);
-        }
-
+        await Task.WhenAll(world.Companies.Select(each => world.StartedAsync(each, stop)));
         int others = world.Companies.Count - 1;
         StatusAnswer[] statuses = await world.UntilAsync(
             "the nodes to find each other",
@@ -94,20 +86,18 @@ internal sealed class DemoNetwork(DemoWorld world)
             all => all.All(each => each.Reachable.Length == others),
             stop);
         int pairs = world.Companies.Count * others;
-        world.Prove(
-            Criterion.Exactly(
-                "discovery",
-                statuses.Sum(each => each.Reachable.Length),
-                pairs,
-                "found",
-                "The nodes find each other by multicast, with no addresses configured."));
-        world.Prove(
-            Criterion.Exactly(
-                "handshake",
-                statuses.Sum(each => each.Reachable.Count(other => other != each.Company)),
-                pairs,
-                "proven",
-                "They authenticate each other with mutual TLS and each company's identity key."));
+        world.Prove(Criterion.Exactly(
+            "discovery",
+            statuses.Sum(each => each.Reachable.Length),
+            pairs,
+            "found",
+            "The nodes find each other by multicast, with no addresses configured."));
+        world.Prove(Criterion.Exactly(
+            "handshake",
+            statuses.Sum(each => each.Reachable.Count(other => other != each.Company)),
+            pairs,
+            "proven",
+            "They authenticate each other with mutual TLS and each company's identity key."));
     }
 
     private async Task CreateAsync(CancellationToken stop)
@@ -186,13 +176,12 @@ internal sealed class DemoNetwork(DemoWorld world)
                 world.StationOperators.Select(company => company.Control.StationsAsync(stop))),
             all => all.Sum(each => each.Count(station => station.Online)) == expected,
             stop);
-        world.Prove(
-            Criterion.Exactly(
-                "stations-online",
-                online.Sum(each => each.Count(station => station.Online)),
-                expected,
-                "stations",
-                $"They publish {sites.Sum(site => site.Evses.Length)} charge points "
-                + $"(EVSEs), and their {expected} charging stations connect over MQTT."));
+        world.Prove(Criterion.Exactly(
+            "stations-online",
+            online.Sum(each => each.Count(station => station.Online)),
+            expected,
+            "stations",
+            $"They publish {sites.Sum(site => site.Evses.Length)} charge points "
+            + $"(EVSEs), and their {expected} charging stations connect over MQTT."));
     }
 }

@@ -38,10 +38,9 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
         int seen = await PayBadlyAsync(all, asked, stop);
         // One in parts; each of the others late, and twice.
         int made = all.Length == 0 ? 0 : 1 + (2 * (all.Length - 1));
-        world.Prove(
-            Criterion.Exactly(
-                "bank-mistakes", seen, made, "mistakes",
-                "The payees notice each of the bank's mistakes in their bank statements."));
+        world.Prove(Criterion.Exactly(
+            "bank-mistakes", seen, made, "mistakes",
+            "The payees notice each of the bank's mistakes in their bank statements."));
     }
 
     /// <summary>Sends the payments through a bank that makes no mistake.</summary>
@@ -160,15 +159,14 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
         string why = (await trip.AskOnceMoreAsync(stop)).TryGetProperty("why", out var said)
             ? said.GetString() ?? ""
             : "";
-        world.Prove(
-            Criterion.Exactly(
-                "late-payment",
-                why.Contains("overdue", StringComparison.OrdinalIgnoreCase) ? 1 : 0,
-                1,
-                "refusal",
-                $"The bank delays the payment to {Company(payment.To).Name}. While it is overdue, "
-                + $"customers of {Company(payment.From).Name} cannot reserve at other "
-                + "companies."));
+        world.Prove(Criterion.Exactly(
+            "late-payment",
+            why.Contains("overdue", StringComparison.OrdinalIgnoreCase) ? 1 : 0,
+            1,
+            "refusal",
+            $"The bank delays the payment to {Company(payment.To).Name}. While it is overdue, "
+            + $"customers of {Company(payment.From).Name} cannot reserve at other "
+            + "companies."));
     }
 
     /// <summary>Has the payer report the payment and the payee confirm it.</summary>

@@ -23,11 +23,7 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
         ProveSums(await CloseByRuleAsync(stop));
         await new DemoPayments(world, trip, Period).RunAsync(stop);
 
-        SettlementAnswer final = await world.UntilAsync(
-            "the last payment to be confirmed",
-            () => world.A.Public.SettlementAsync(Period, stop),
-            seen => seen.State == PeriodState.Final,
-            stop);
+        SettlementAnswer final = await world.PeriodAsync(Period, PeriodState.Final, stop);
         world.Prove(
             Criterion.Exactly(
                 "payments-confirmed",
@@ -105,11 +101,8 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
             ClosingFactor,
             rules => rules with { PeriodMs = PeriodMs, PaymentMs = DemoPayments.DueAfterMs },
             stop);
-        SettlementAnswer closed = await world.UntilAsync(
-            "the settlement period to end",
-            () => world.A.Public.SettlementAsync(Period, stop),
-            seen => seen.State == PeriodState.Closed,
-            stop);
+        SettlementAnswer closed = await world.PeriodAsync(Period, PeriodState.Closed, stop);
+
         // Hours will pass in seconds while a payment is late. No period may end during them.
         await world.Clock.SetAsync(
             1, rules => rules with { PeriodMs = null, PaymentMs = DemoPayments.LossAfterMs }, stop);

@@ -24,7 +24,6 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     private static readonly TimeSpan s_forecastDelay = TimeSpan.FromSeconds(1);
 
     private readonly Latencies _confirmations = new();
-    private ImmutableArray<StopBody> _stops = [];
 
     /// <summary>The last day after Alice's trip on which its stops are reserved.</summary>
     private int _lastDay = MeasuredTrips + 1;
@@ -36,11 +35,9 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     public string RefusedId { get; private set; } = "";
 
     /// <summary>The stops of Alice's trip, once it is planned.</summary>
-    public ImmutableArray<StopBody> Stops => _stops;
+    public ImmutableArray<StopBody> Stops { get; private set; } = [];
 
     public DemoCar Alice => alice;
-
-    public DemoCar Bruno => bruno;
 
     public static async Task<DemoTrip> PrepareAsync(DemoWorld world, CancellationToken stop)
     {
@@ -87,12 +84,12 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
         world.Display.Step($"Alice is a customer of {world.A.Name}, which plans the trip for her:");
         PlanBody plan = await PlanAsync(stop);
         world.Display.Route(plan, world);
-        _stops = plan.Stops;
+        Stops = plan.Stops;
         Id = RequireConfirmed(await _confirmations.MeasureAsync(() => alice.ReserveAsync(stop)));
         world.Prove(
             Criterion.Exactly(
                 "route-across-owners",
-                _stops.Select(each => each.Evse.Company).Distinct().Count(),
+                Stops.Select(each => each.Evse.Company).Distinct().Count(),
                 world.Founders.Count,
                 "owners",
                 "The route needs a charging stop at each of the three companies."),
@@ -109,9 +106,9 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
             Criterion.Exactly(
                 "atomic-reservation",
                 confirmed,
-                _stops.Length * world.Companies.Count,
+                Stops.Length * world.Companies.Count,
                 "legs",
-                $"One transaction reserves all {_stops.Length} stops. Paxos decides it, and every "
+                $"One transaction reserves all {Stops.Length} stops. Paxos decides it, and every "
                 + "company sees them confirmed."),
             ["trips", Id],
             ("ms", _confirmations.Percentile(50)));
@@ -121,12 +118,12 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     /// <summary>Bruno asks for free charge points, and for Alice's at the last stop.</summary>
     public async Task RefuseSecondAsync(CancellationToken stop)
     {
-        StopBody last = _stops[^1];
+        StopBody last = Stops[^1];
         List<EvseId> booked = await world.A.Public.Trips()
             .SelectMany(trip => trip.Legs).Select(leg => leg.Evse).ToListAsync(stop);
         string[] legs =
         [
-            .. _stops[..^1].Select(each => LegOf(each, NeighbourOf(each.Evse, booked))),
+            .. Stops[..^1].Select(each => LegOf(each, NeighbourOf(each.Evse, booked))),
             LegOf(last, last.Evse),
         ];
         JsonElement answer = await bruno.ReserveLegsAsync(legs, stop);
@@ -173,7 +170,7 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
 
         for (int day = 1; day <= MeasuredTrips; day++)
         {
-            string[] legs = [.. _stops.Select(each => LegOf(each, each.Evse, day))];
+            string[] legs = [.. Stops.Select(each => LegOf(each, each.Evse, day))];
             RequireConfirmed(
                 await _confirmations.MeasureAsync(() => bruno.ReserveLegsAsync(legs, stop)));
         }
@@ -195,7 +192,7 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     /// trip is the one that she drives.
     /// </summary>
     public Task PassOnAsync(CancellationToken stop) => new DemoWaiting(world, alice, bruno)
-        .RunAsync(LegOf(_stops[^1], _stops[^1].Evse, MeasuredTrips + 1), stop);
+        .RunAsync(LegOf(Stops[^1], Stops[^1].Evse, MeasuredTrips + 1), stop);
 
     /// <summary>Reserves the route's stops at the running companies, on a day that is still free.
     /// </summary>
@@ -203,7 +200,7 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     {
         int day = ++_lastDay;
         return RequireConfirmed(await (world.B.IsUp ? bruno : alice).ReserveLegsAsync(
-            _stops.Where(each => world.Company(each.Evse.Company).IsUp)
+            Stops.Where(each => world.Company(each.Evse.Company).IsUp)
                 .Select(each => LegOf(each, each.Evse, day)),
             stop));
     }
@@ -211,7 +208,7 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     /// <summary>Has Alice ask for another company's charge point, and returns the answer.</summary>
     public Task<JsonElement> AskOnceMoreAsync(CancellationToken stop)
     {
-        StopBody other = _stops.First(each => each.Evse.Company != world.A.Id);
+        StopBody other = Stops.First(each => each.Evse.Company != world.A.Id);
         EvseId free = NeighbourOf(other.Evse, [other.Evse]);
         return alice.ReserveLegsAsync([LegOf(other, free, daysLater: 2)], stop);
     }
@@ -220,7 +217,7 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     {
         string[] legs =
         [
-            .. _stops.Index().Where(each => !world.IsAtBackend(each.Item.Evse))
+            .. Stops.Index().Where(each => !world.IsAtBackend(each.Item.Evse))
                 .Select(each => $"{Id}/{each.Index + 1}"),
         ];
         StationAnswer[][] stations = await world.UntilAsync(
@@ -229,16 +226,15 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
                 world.Companies.Select(company => company.Control.StationsAsync(stop))),
             all => legs.All(leg => Acknowledged(all).Contains(leg)),
             stop);
-        world.Prove(
-            Criterion.Exactly(
-                "stations-acknowledged",
-                legs.Count(leg => Acknowledged(stations).Contains(leg)),
-                legs.Length,
-                "windows",
-                world.Backends is null
-                    ? "Each charging station acknowledges its reservation."
-                    : $"The charging stations of {world.A.Name} and {world.B.Name} acknowledge "
-                        + "their reservations."));
+        world.Prove(Criterion.Exactly(
+            "stations-acknowledged",
+            legs.Count(leg => Acknowledged(stations).Contains(leg)),
+            legs.Length,
+            "windows",
+            world.Backends is null
+                ? "Each charging station acknowledges its reservation."
+                : $"The charging stations of {world.A.Name} and {world.B.Name} acknowledge "
+                    + "their reservations."));
     }
 
     private static IEnumerable<string> Acknowledged(StationAnswer[][] stations) =>

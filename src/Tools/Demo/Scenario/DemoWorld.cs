@@ -10,6 +10,7 @@ using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 using Tomada.Routing;
+using SettlementAnswer = Tomada.Api.Public.SettlementAnswer;
 using TripAnswer = Tomada.Api.Public.TripAnswer;
 
 namespace Tomada.Demo.Scenario;
@@ -167,7 +168,7 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     /// <summary>Returns whether an OCPI backend operates the EVSE.</summary>
     public bool IsAtBackend(EvseId evse) => !StationOperators.Contains(Company(evse.Company));
 
-    /// <summary>Lists the EVSEs of a company that no trip has asked for.</summary>
+    /// <summary>Lists a company's EVSEs that no trip has asked for, the strongest first.</summary>
     public async Task<List<PlannerEvse>> UnusedEvsesAsync(DemoCompany cpo, CancellationToken stop)
     {
         List<EvseId> used = await Up[0].Public.Trips()
@@ -175,7 +176,8 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
         return
         [
             .. Data.SitesOf(cpo.Id).SelectMany(site => site.Evses)
-                .Where(evse => !used.Contains(evse.Id)),
+                .Where(evse => !used.Contains(evse.Id))
+                .OrderByDescending(evse => evse.Connectors.Max(each => each.PowerMaxW)),
         ];
     }
 
@@ -304,6 +306,21 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     public Task<TripAnswer> ConfirmedAsync(
         DemoCompany company, string trip, CancellationToken stop) =>
         TripAsync(company, trip, seen => seen.State == TripState.Confirmed, stop);
+
+    /// <summary>Waits until a period has reached a state, or has become final.</summary>
+    public Task<SettlementAnswer> PeriodAsync(
+        int period, PeriodState state, CancellationToken stop) => UntilAsync(
+        $"period {period} to be settled",
+        () => Up[0].Public.SettlementAsync(period, stop),
+        seen => seen.State == state || seen.State == PeriodState.Final,
+        stop);
+
+    /// <summary>Waits until a node that was just started serves its control API.</summary>
+    public Task StartedAsync(DemoCompany company, CancellationToken stop) => UntilAsync(
+        $"the node of {company.Name} to start",
+        () => Task.FromResult(NodeEndpoints.TryLoad(company.DataDirectory)),
+        endpoints => endpoints?.Control is not null,
+        stop);
 
     private async Task KeepWatchAsync(CancellationToken stop)
     {
