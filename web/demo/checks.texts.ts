@@ -1,8 +1,8 @@
 import { texts } from '../shared/texts';
 
 const oneState = [
-  'Distinct state hashes on {count} nodes at block {height}: {n}',
-  'Hashes de estado distintos em {count} nós no bloco {height}: {n}',
+  '{n|One state hash|# state hashes} on {count} nodes at block {height}',
+  '{n|Um só hash|# hashes} de estado em {count} nós no bloco {height}',
 ] as const;
 const sameBill = [
   '{n} at the backend, and {of} on the blockchain',
@@ -39,8 +39,8 @@ export const t = texts({
   ],
   'check.genesis': ['All three sign the same genesis block', 'Os três assinam o mesmo bloco gênese'],
   'measured.genesis': [
-    'Distinct network IDs on {count} nodes: {n}',
-    'IDs de rede distintos em {count} nós: {n}',
+    '{n|One network ID|# network IDs} on {count} nodes',
+    '{n|Um só ID|# IDs} de rede em {count} nós',
   ],
   'check.stations-online': ['The charging stations connect over MQTT', 'As estações se conectam por MQTT'],
   'measured.stations-online': ['{n} of {of} online at their nodes', '{n} de {of} online em seus nós'],

@@ -116,19 +116,16 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
     /// <summary>Picks two routes from south to north, which share their middle charger.</summary>
     private EvseId[][]? ChooseRace(List<EvseId> free)
     {
-        foreach (EvseId shared in free)
-        {
-            if (Near(shared, -1) is [var first, var otherFirst, ..]
-                && Near(shared, 1) is [var last, var otherLast, ..])
-            {
-                _used[world.Data.SiteOf(shared).Id] = world.Clock.Ledger.Now;
-                return [[first, shared, last], [otherFirst, shared, otherLast]];
-            }
-        }
+        IEnumerable<EvseId[][]> races =
+            from shared in free
+            let first = Near(shared, -1)
+            let last = Near(shared, 1)
+            where first.Length > 1 && last.Length > 1
+            orderby first[1].Company == shared.Company && last[1].Company == shared.Company
+            select (EvseId[][])[[first[0], shared, last[0]], [first[1], shared, last[1]]];
+        return races.FirstOrDefault();
 
-        return null;
-
-        // Other companies' chargers come first.
+        // Other companies' chargers come first, so that both trips span companies.
         EvseId[] Near(EvseId shared, int north) =>
         [
             .. from evse in free
@@ -162,6 +159,7 @@ internal sealed class ChargerScenes(DemoWorld world, LiveTasks tasks, Traffic tr
         int winner = Array.FindIndex(replies, each => each.Ok);
         int loser = 1 - winner;
         EvseId shared = routes[0][1];
+        _used[world.Data.SiteOf(shared).Id] = world.Clock.Ledger.Now;
         if (winner < 0 || RejectedFor(replies[loser], shared) is not { } rejected)
         {
             return null;

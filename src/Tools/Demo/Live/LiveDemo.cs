@@ -45,14 +45,12 @@ internal sealed class LiveDemo : IAsyncDisposable
         _traffic = new Traffic(world, _tasks);
         _visitor = new Visitor(world, _tasks, _traffic);
         _reader = new NetworkReader(world);
-        _actions = new LiveActions(
-            world, _tasks, new ChargerScenes(world, _tasks, _traffic), _visitor, UsualFactor);
+        ChargerScenes scenes = new(world, _tasks, _traffic);
+        _actions = new(world, _tasks, scenes, _visitor, fixedFactor ?? Pace.WatchingFactor);
     }
 
     /// <summary>The page's address with its key, once the demo listens.</summary>
     public Uri? Link { get; private set; }
-
-    private int UsualFactor => _fixedFactor ?? Pace.WatchingFactor;
 
     /// <summary>Serves the page. Its buttons work once <see cref="RunAsync"/> runs.</summary>
     public async Task<Uri> ListenAsync(CancellationToken stop)

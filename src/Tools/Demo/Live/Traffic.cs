@@ -93,15 +93,19 @@ internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
             }
 
             KeptTrip? trip = null;
-            await LiveTasks.TryAsync(
-                async limited =>
-                {
-                    car ??= await ConnectAsync(home, tour.Driver, track, limited);
-                    trip = await ReserveAsync(car, tour, limited);
-                },
-                s_requestMax,
-                stop);
-            (Departure, _isReserving) = (null, 0);
+            try
+            {
+                await LiveTasks.TryAsync(
+                    async ending => trip = await ReserveAsync(
+                        car ??= await ConnectAsync(home, tour.Driver, track, ending), tour, ending),
+                    s_requestMax,
+                    stop);
+            }
+            finally
+            {
+                (Departure, _isReserving) = (null, 0);
+            }
+
             if (trip is not null)
             {
                 track.Begin($"{trip.Trip}", trip.Plan!, car!.SocPermille);

@@ -166,20 +166,16 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
     /// </summary>
     private bool ShowedItsStates(LegAnswer leg)
     {
-        string id = $"{trip.Id}/{leg.Number}";
-        Timestamp from = leg.Window.From;
-        Timestamp earliest = from.Plus(TimeSpan.FromMilliseconds(-Rules.Default.LeadMs, 0));
-        return FindStatus("RESERVED", id) is { } reserved
-            && Timestamp.Parse(Text(reserved, "at")) >= earliest
-            && FindStatus("CHARGING", id) is not null;
+        Timestamp earliest = leg.Window.From.Plus(-TimeSpan.FromMilliseconds(Rules.Default.LeadMs));
+        ILookup<string, Timestamp> times = world.Stations.Events
+            .Where(each => Text(each, "event") == "StatusChanged"
+                && each.TryGetProperty("reservation", out JsonElement reservation)
+                && $"{reservation}" == $"{trip.Id}/{leg.Number}")
+            .ToLookup(
+                each => Text(each, "status").ToUpperInvariant(),
+                each => Timestamp.Parse(Text(each, "at")));
+        return times["RESERVED"].FirstOrDefault() >= earliest && times.Contains("CHARGING");
     }
-
-    private JsonElement? FindStatus(string status, string leg) =>
-        world.Stations.Events.Where(each => Text(each, "event") == "StatusChanged"
-            && string.Equals(Text(each, "status"), status, StringComparison.OrdinalIgnoreCase)
-            && each.TryGetProperty("reservation", out JsonElement reservation)
-            && reservation.ValueKind == JsonValueKind.String && reservation.GetString() == leg)
-            .Cast<JsonElement?>().FirstOrDefault();
 
     private static string Text(JsonElement element, string name) =>
         element.GetProperty(name).GetString() ?? "";

@@ -118,14 +118,11 @@ internal sealed class DemoNetwork(DemoWorld world)
                 + "their blockchain by Byzantine Paxos."),
             ["genesis"],
             ("count", statuses.Length));
-        foreach (DemoCompany company in world.Companies)
-        {
-            await world.UntilAsync(
-                $"the public API of {company.Name}",
-                () => Task.FromResult(company.Endpoints),
-                endpoints => endpoints is { Http: not null, Mqtt: not null },
-                stop);
-        }
+        await world.UntilAsync(
+            "the nodes' public APIs",
+            () => Task.FromResult(world.Companies.Select(each => each.Endpoints)),
+            all => all.All(each => each is { Http: not null, Mqtt: not null }),
+            stop);
     }
 
     /// <summary>Starts the companies that joined in an earlier run of a kept network.</summary>
