@@ -48,18 +48,18 @@ public sealed class DemoTests(OutsideNetwork network)
         await demo.Lines.ReadAllAsync(stop).FirstAsync(line => line.Contains("Leaves"), stop);
         using HttpClient http =
             new() { BaseAddress = new(demo.Output.Split().First(word => word.StartsWith("http"))) };
-        await demo.FreezeChildAsync("car-1.json", async () =>
-        {
-            // The clock is ahead of the wall by an hour only after it has sped up.
-            for (bool isWaiting = false; !isWaiting; await Task.Delay(100, stop))
+        await demo.FreezeChildAsync("car-1.json", () => Eventually.UntilAsync(
+            async () =>
             {
                 JsonNode clock =
                     JsonNode.Parse(await http.GetStringAsync("/v1/network", stop))!["clock"]!;
                 TimeSpan ahead = (DateTimeOffset)clock["now"]! - TimeProvider.System.GetUtcNow();
                 Assert.True(ahead < TimeSpan.FromDays(1), "The clock did not wait for the car.");
-                isWaiting = ahead > TimeSpan.FromHours(1) && (int)clock["factor"]! == 1;
-            }
-        });
+
+                // The clock is ahead of the wall by an hour only after it has sped up.
+                return ahead > TimeSpan.FromHours(1) && (int)clock["factor"]! == 1;
+            },
+            "the clock to wait for the car"));
     }
 
     /// <summary>The demo's ledger has every kind of record, which generated clients must read.
