@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Tomada.Common;
@@ -104,15 +103,7 @@ internal sealed class DemoCar(DemoWorld world, ChildProcess process)
     public Task<JsonElement> CancelAsync(CancellationToken stop) =>
         AskAsync("cancel", "Cancel", "a cancellation", stop);
 
-    /// <summary>Charges now, without a reservation.</summary>
-    public Task<JsonElement> ChargeAsync(EvseId evse, int kwh, CancellationToken stop) =>
-        RetryAsync(
-            string.Create(CultureInfo.InvariantCulture, $"charge {evse} --kwh {kwh}"),
-            "Charge",
-            "a charging session",
-            stop);
-
-    /// <summary>Drives the reserved trip, and yields each departure, arrival and charge.</summary>
+    /// <summary>Drives the reserved trip, and yields the car's events.</summary>
     public async IAsyncEnumerable<JsonElement> DriveAsync(
         [EnumeratorCancellation] CancellationToken stop)
     {
@@ -120,7 +111,9 @@ internal sealed class DemoCar(DemoWorld world, ChildProcess process)
         while (true)
         {
             JsonElement next = await WaitForAsync(
-                "the car to drive on", ["Departed", "Arrived", "Charged", "Drive"], stop);
+                "the car to drive on",
+                ["Departed", "Arrived", "Charging", "Charged", "Drive"],
+                stop);
             if (NameOf(next) == "Drive")
             {
                 Require(next, "The drive");
@@ -183,7 +176,7 @@ internal sealed class DemoCar(DemoWorld world, ChildProcess process)
                 Require(next, "A command to the car");
             }
 
-            if (name is "Passed" or "Charging")
+            if (name == "Passed")
             {
                 world.Watchdog.Progress();
             }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Tomada.Api.Public;
 using Tomada.Consensus;
 using Tomada.Ledger;
@@ -30,8 +29,8 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
         {
             (DemoCompany company, long height) = await new DemoJoin(world).AddAsync(stop);
             world.Display.Step(
-                $"{company.Name} finds the network, is admitted, catches up and votes for block "
-                + $"{height}.");
+                $"{company.Name} finds the network, is admitted in block {height}, and catches "
+                + "up.");
         }
 
         int members = (await world.StatusesAsync(stop)).Min(each => each.Members.Length);
@@ -41,7 +40,7 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                 $"The network has {members} members, of which {world.Quorum} decide a block. "
                 + $"{Quorum.CrashesSurvived(members)} may fail, and {Quorum.Faults(members)} may "
                 + "lie."),
-            EvidenceLink.Members);
+            ["companies"]);
     }
 
     /// <summary>Kills the leader and the newest members, which have no charging stations.</summary>
@@ -63,9 +62,8 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
 
     private async Task ReserveAsync(DemoCompany[] killed, CancellationToken stop)
     {
-        long asked = Stopwatch.GetTimestamp();
-        string id = await trip.ReserveAtRunningAsync(stop);
-        double tookMs = Stopwatch.GetElapsedTime(asked).TotalMilliseconds;
+        Latencies reservation = new();
+        string id = await reservation.MeasureAsync(() => trip.ReserveAtRunningAsync(stop));
         TripAnswer[] seen =
             await Task.WhenAll(world.Up.Select(each => world.ConfirmedAsync(each, id, stop)));
         int stops = trip.Stops.Count(each => !killed.Contains(world.Company(each.Evse.Company)));
@@ -77,16 +75,16 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                 "legs",
                 $"The other {seen.Length} choose a new leader, and reserve a trip with {stops} "
                 + "stops."),
-            EvidenceLink.Trip(id).DecidedIn(tookMs));
+            [],
+            ("ms", reservation.Percentile(50)));
     }
 
-    private async Task<LegCdrAnswer> ChargeAsync(DemoCompany home, CancellationToken stop)
+    private async Task<Cdr> ChargeAsync(DemoCompany home, CancellationToken stop)
     {
         DemoCompany cpo = world.StationOperators.Last(each => each.IsUp && each != home);
-        (DemoCar car, string driver) =
-            home == world.A ? (trip.Alice, "Alice") : (trip.Bruno, "Bruno");
+        string driver = home == world.A ? "Alice" : "Bruno";
         await world.Clock.SetAsync(DemoCharge.ClockFactor, stop);
-        (LegCdrAnswer cdr, _) = await new DemoCharge(world, car).ChargeAsync(cpo, stop);
+        (Cdr cdr, _) = await new DemoCharge(world).ChargeAsync(driver, home, cpo, stop);
         await world.Clock.SetAsync(1, stop);
         Money?[] totals = await Task.WhenAll(world.Up.Select(TotalAtAsync));
         world.Prove(
@@ -94,24 +92,25 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                 "degraded-charge", totals.Count(each => each == cdr.Total), totals.Length, "nodes",
                 $"{driver} charges at {cpo.Name}, and all {totals.Length} compute the same CDR of "
                 + $"{cdr.Total}."),
-            EvidenceLink.Cdr(cdr.Id));
+            [],
+            ("amount", cdr.Total.Amount));
         return cdr;
 
         async Task<Money?> TotalAtAsync(DemoCompany company) => (await world.UntilAsync(
             $"the CDR to reach {company.Name}",
-            async () => (await company.Public.Trips().SelectMany(each => each.Legs)
-                .FirstOrDefaultAsync(leg => leg.Cdr?.Id == cdr.Id, stop))?.Cdr,
+            () => company.Public.FindStateAsync(
+                Tables.Cdrs.Name, $"{cdr.Session}", Cdr.Codec, null, stop),
             found => found is not null,
             stop))?.Total;
     }
 
-    private async Task SettleAsync(LegCdrAnswer cdr, CancellationToken stop)
+    private async Task SettleAsync(Cdr cdr, CancellationToken stop)
     {
         int period = (await world.Up[0].Control.MoneyAsync(stop)).Period;
         await world.Up[0].SubmitAsync(new ClosePeriod(period), stop);
-        await PeriodAsync(period, PeriodState.Closed, stop);
+        await world.PeriodAsync(period, PeriodState.Closed, stop);
         await new DemoPayments(world, trip, period).PayAsync(stop);
-        SettlementAnswer final = await PeriodAsync(period, PeriodState.Final, stop);
+        SettlementAnswer final = await world.PeriodAsync(period, PeriodState.Final, stop);
         world.Prove(
             Criterion.Exactly(
                 "degraded-settlement",
@@ -121,15 +120,9 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                 "payment",
                 $"They close period {period}, and the payment of {cdr.Total} is made and "
                 + "confirmed."),
-            EvidenceLink.Period(period));
+            ["settlements", $"{period}"],
+            ("amount", cdr.Total.Amount));
     }
-
-    private Task<SettlementAnswer> PeriodAsync(
-        int period, PeriodState state, CancellationToken stop) => world.UntilAsync(
-        $"period {period} to be settled",
-        () => world.Up[0].Public.SettlementAsync(period, stop),
-        seen => seen.State == state,
-        stop);
 
     private async Task RestartAsync(DemoCompany[] killed, CancellationToken stop)
     {
@@ -147,6 +140,7 @@ internal sealed class DemoGrowth(DemoWorld world, DemoTrip trip)
                 "nodes",
                 $"After a restart, all {statuses.Length} have the same state at block "
                 + $"{statuses[0].Height}."),
-            EvidenceLink.Block(statuses[0].Height));
+            [],
+            ("height", statuses[0].Height));
     }
 }

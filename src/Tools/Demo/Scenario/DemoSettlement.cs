@@ -23,11 +23,7 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
         ProveSums(await CloseByRuleAsync(stop));
         await new DemoPayments(world, trip, Period).RunAsync(stop);
 
-        SettlementAnswer final = await world.UntilAsync(
-            "the last payment to be confirmed",
-            () => world.A.Public.SettlementAsync(Period, stop),
-            seen => seen.State == PeriodState.Final,
-            stop);
+        SettlementAnswer final = await world.PeriodAsync(Period, PeriodState.Final, stop);
         world.Prove(
             Criterion.Exactly(
                 "payments-confirmed",
@@ -36,7 +32,7 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
                 "payments",
                 "The money goes through a simulated bank, and each payee confirms it on the "
                 + "ledger."),
-            EvidenceLink.Period(Period));
+            ["settlements", $"{Period}"]);
     }
 
     private void ProveSums(SettlementAnswer closed)
@@ -50,7 +46,8 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
                 currencies.Count(),
                 "currencies",
                 "The settlement period ends, and netting leaves balances that add up to zero:"),
-            EvidenceLink.Period(Period));
+            ["settlements", $"{Period}"],
+            ("amount", positions.Sum(each => each.Net.Amount)), ("count", positions.Length));
         foreach ((CompanyId company, Money balance) in positions)
         {
             long net = balance.Amount;
@@ -90,7 +87,9 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
                 "charge",
                 $"{world.A.Name} disputes a CDR of {total} from {world.Company(owner).Name}. "
                 + $"{judge.Name}, which is not involved, decides that only {admitted} is due."),
-            EvidenceLink.Cdr(session));
+            ["bills", $"{session}"],
+            ("amount", total.Amount),
+            ("due", after.Legs.First(IsCredited).Cdr!.Remaining!.Value.Amount));
     }
 
     private static bool IsCredited(LegAnswer leg) => leg.Cdr?.State == CdrState.Credited;
@@ -102,11 +101,8 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
             ClosingFactor,
             rules => rules with { PeriodMs = PeriodMs, PaymentMs = DemoPayments.DueAfterMs },
             stop);
-        SettlementAnswer closed = await world.UntilAsync(
-            "the settlement period to end",
-            () => world.A.Public.SettlementAsync(Period, stop),
-            seen => seen.State == PeriodState.Closed,
-            stop);
+        SettlementAnswer closed = await world.PeriodAsync(Period, PeriodState.Closed, stop);
+
         // Hours will pass in seconds while a payment is late. No period may end during them.
         await world.Clock.SetAsync(
             1, rules => rules with { PeriodMs = null, PaymentMs = DemoPayments.LossAfterMs }, stop);
@@ -116,23 +112,22 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
     /// <summary>Checks that every leg has an accepted CDR within its price cap.</summary>
     private async Task<LegAnswer[]> CdrsAsync(CancellationToken stop)
     {
-        TripAnswer seen = await world.TripAsync(
-            world.B,
-            trip.Id,
-            all => all.Legs.All(leg => leg.Cdr?.State == CdrState.Accepted),
-            stop);
-        LegAnswer[] legs = [.. seen.Legs];
+        TripAnswer[] seen = await Task.WhenAll(world.Up.Select(each => world.TripAsync(
+            each, trip.Id, all => all.Legs.All(leg => leg.Cdr?.State == CdrState.Accepted), stop)));
+        LegAnswer[] legs = [.. seen[0].Legs];
         long total = legs.Sum(leg => leg.Cdr!.Total.Amount);
         world.Prove(
             Criterion.Exactly(
                 "cdrs",
-                legs.Count(leg => leg.Cdr!.Total.Amount <= leg.PriceCap.Amount),
+                legs.Count(leg => leg.Cdr!.Total.Amount <= leg.PriceCap.Amount && seen.All(
+                    other => other.Legs.ElementAt(leg.Number - 1).Cdr!.Total == leg.Cdr.Total)),
                 legs.Length,
                 "CDRs",
                 $"Every node computes the same {legs.Length} charge detail records (CDRs) for "
                 + "Alice's trip. Each is within its reserved price, and they total "
                 + $"{new Money(total, Currency.Brl)}."),
-            EvidenceLink.Trip(trip.Id));
+            ["trips", trip.Id],
+            ("amount", total), ("count", seen.Length));
         return legs;
     }
 }
