@@ -52,24 +52,16 @@ internal sealed class DriverSheet
 
     private void Read(SheetRow[] rows)
     {
-        SheetCell idCell = rows[0][DriverColumns.Id];
-        string id = idCell.IsEmpty ? FindByName(rows) : idCell.IdName();
-        if (!_lineOf.TryAdd(id, idCell.Line))
-        {
-            throw idCell.Repeats(_lineOf[id]);
-        }
-
+        (SheetCell idCell, int problems) = (rows[0][DriverColumns.Id], _report.Problems);
+        string id = _report.Try(() => ClaimId(rows), $"row {idCell.Line}");
         DriverAnswer? known = _known.GetValueOrDefault(id);
-        if (known is null && !idCell.IsEmpty && _hasHistory(id))
-        {
-            throw idCell.Invalid(
-                "This ID has the trips of a former driver. Use another ID, or leave it empty.",
-                "Este ID tem as viagens de um antigo motorista. Use outro ou deixe em branco.");
-        }
-
-        SheetCell nameCell = SheetCell.Shared(rows, DriverColumns.Name);
-        string name = nameCell.Text(SetupLimits.DriverNameMax) ?? known?.Name ?? known?.Id
-            ?? throw nameCell.Missing();
+        bool hasId = _report.Problems == problems;
+        SheetCell nameCell = _report.Try(
+            () => SheetCell.Shared(rows, DriverColumns.Name), rows[0][DriverColumns.Name]);
+        string name = _report.Try(
+            () => nameCell.Text(SetupLimits.DriverNameMax) ?? known?.Name ?? known?.Id
+                ?? (hasId ? throw nameCell.Missing() : ""),
+            "");
         bool isRenamed = !nameCell.IsEmpty && name != known?.Name;
         if (isRenamed)
         {
@@ -77,7 +69,8 @@ internal sealed class DriverSheet
         }
 
         string? present = _planOf.GetValueOrDefault(id);
-        string? plan = ReadNewPlan(SheetCell.Shared(rows, DriverColumns.Plan), present);
+        string? plan = _report.Try(
+            () => ReadNewPlan(SheetCell.Shared(rows, DriverColumns.Plan), present), null);
         if (plan is not null)
         {
             Plans.Add((id, plan));
@@ -91,10 +84,36 @@ internal sealed class DriverSheet
             isRenamed && known?.Name is { } old ? $"{old} → {name}" : null,
             plans.Length > 0 ? $"{_report.Language["Plan", "Plano"]} {plans}" : null,
         ];
-        _report.ReadEach(rows, row => details.Add(Cards.Read(row, id, plan ?? present)));
+        _report.ReadEach(
+            rows, row => details.Add(Cards.Read(row, hasId ? id : null, plan ?? present)));
         _report.Show(
             idCell.Line, name, [.. details.OfType<string>()], known is null,
             _report.Changes > before);
+    }
+
+    private string ClaimId(SheetRow[] rows)
+    {
+        SheetCell cell = rows[0][DriverColumns.Id];
+        string id = cell.IsEmpty ? FindByName(rows) : cell.IdName();
+        if (!_lineOf.TryAdd(id, cell.Line))
+        {
+            throw cell.Repeats(_lineOf[id]);
+        }
+
+        if (_known.TryGetValue(id, out DriverAnswer? known))
+        {
+            if (!cell.IsEmpty && cell.Value != id)
+            {
+                _report.Explain(cell, $"{id} ({known.Name ?? id})");
+            }
+
+            return id;
+        }
+
+        _report.CheckZeros(cell, id, _known.ContainsKey);
+        return cell.IsEmpty || !_hasHistory(id) ? id : throw cell.Invalid(
+            "This ID has the trips of a former driver. Use another ID, or leave it empty.",
+            "Este ID tem as viagens de um antigo motorista. Use outro ou deixe em branco.");
     }
 
     /// <summary>Two people can share a name, and neither may get the other's card.</summary>

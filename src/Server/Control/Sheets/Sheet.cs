@@ -173,11 +173,9 @@ internal sealed class Sheet
                 + "e digite o valor de novo.")));
 
         // Reading a failed lookup as empty would choose a default, such as "not blocked".
-        if (_indexes.FirstOrDefault(each => cells.HasFailed(each.Value)).Key is { } failed)
-        {
-            Problems.Add(row[failed].Invalid(
+        Problems.AddRange(_indexes.Where(each => cells.HasFailed(each.Value))
+            .Select(each => row[each.Key].Invalid(
                 "This cell's formula has failed. Correct it, enter the value, or empty the cell.",
-                "A fórmula desta célula falhou. Corrija-a, digite o valor ou esvazie a célula."));
-        }
+                "A fórmula desta célula falhou. Corrija-a, digite o valor ou esvazie a célula.")));
     }
 }

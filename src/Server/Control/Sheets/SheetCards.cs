@@ -20,18 +20,24 @@ internal sealed class SheetCards(
         own.List(CardFilter.OfId(ReadId(id)), 0, 1, showsIds: true).SingleOrDefault();
 
     /// <summary>Reads a row's card, and describes it. Returns null if it has none.</summary>
-    public string? Read(SheetRow row, string driver, string? driversPlan)
+    /// <remarks>The driver is null if the row's ID has a problem.</remarks>
+    public string? Read(SheetRow row, string? driver, string? driversPlan)
     {
         SheetCell cell = row[DriverColumns.Card];
-        bool isBlocked = ReadBlocked(row);
+        bool isBlocked = report.Try(() => ReadBlocked(row), false);
         if (cell.IsEmpty)
         {
             return isBlocked || !row[DriverColumns.Label].IsEmpty ? throw cell.Missing() : null;
         }
 
-        string id = ReadId(cell);
+        CardType? type =
+            Optional(row[DriverColumns.Type], CardDetails.ParseType, "RFID, APP_USER, OTHER");
+        Whitelist? whitelist = Optional(
+            row[DriverColumns.Whitelist], CardDetails.ParseWhitelist, "ALLOWED_OFFLINE, NEVER");
+        string? label = report.Try(() => row[DriverColumns.Label].Text(CardLimits.LabelMax), null);
+        long? expiresAt = report.Try(() => ReadExpiry(row[DriverColumns.Expires]), null);
         OwnCardAnswer? known = Find(cell);
-        Claim(cell, id, known, driver);
+        Claim(cell, ReadId(cell), known, driver);
         if (known is { Driver: null }
             && cardPlans.TryGetValue($"{known.Number}", out string? plan) && plan != driversPlan)
         {
@@ -51,15 +57,22 @@ internal sealed class SheetCards(
         CardDetails wanted = stored with
         {
             Driver = driver,
-            Type = Optional(row[DriverColumns.Type], CardDetails.ParseType, "RFID, APP_USER, OTHER")
-                ?? stored.Type,
-            Whitelist = Optional(
-                row[DriverColumns.Whitelist], CardDetails.ParseWhitelist, "ALLOWED_OFFLINE, NEVER")
-                ?? stored.Whitelist,
-            Label = row[DriverColumns.Label].Text(CardLimits.LabelMax) ?? stored.Label,
-            ExpiresAt = ReadExpiry(row[DriverColumns.Expires]) ?? stored.ExpiresAt,
+            Type = type ?? stored.Type,
+            Whitelist = whitelist ?? stored.Whitelist,
+            Label = label ?? stored.Label,
+            ExpiresAt = expiresAt ?? stored.ExpiresAt,
             IsBlocked = isBlocked || stored.IsBlocked,
         };
+        if (driver is not null && known?.Driver is null && !wanted.IsBlocked
+            && own.List(CardFilter.OfDriver(driver), 0, int.MaxValue, false) is [_, ..] others
+            && others.TrueForAll(each => each.BlockedAt is not null))
+        {
+            report.Warn(
+                cell.Line,
+                "All cards of this driver are blocked, but this new one works at once.",
+                "Todos os cartões deste motorista estão bloqueados, mas o novo já vai funcionar.");
+        }
+
         if (CardColumns.HasShortYear(row[DriverColumns.Expires].Value))
         {
             report.Warn(
@@ -82,10 +95,12 @@ internal sealed class SheetCards(
         "Informe o ID que o leitor envia, como 04A22B7A. Formate a coluna como texto, para que "
         + "ele não vire um número.");
 
-    private static T? Optional<T>(SheetCell cell, Func<string, T> parse, string allowed)
+    private T? Optional<T>(SheetCell cell, Func<string, T> parse, string allowed)
         where T : struct => cell.IsEmpty
             ? null
-            : cell.Parse(parse, $"Use one of: {allowed}.", $"Use um destes: {allowed}.");
+            : report.Try<T?>(
+                () => cell.Parse(parse, $"Use one of: {allowed}.", $"Use um destes: {allowed}."),
+                null);
 
     private bool ReadBlocked(SheetRow row)
     {
@@ -121,14 +136,14 @@ internal sealed class SheetCards(
         "The date is invalid or ambiguous. Write it as 2030-12-31.",
         "A data é inválida ou ambígua. Escreva-a como 2030-12-31.");
 
-    private void Claim(SheetCell cell, string id, OwnCardAnswer? known, string driver)
+    private void Claim(SheetCell cell, string id, OwnCardAnswer? known, string? driver)
     {
         if (!_lineOf.TryAdd(id, cell.Line))
         {
             throw cell.Repeats(_lineOf[id]);
         }
 
-        if (known?.Driver is { } holder && holder != driver)
+        if (known?.Driver is { } holder && holder != (driver ?? holder))
         {
             throw cell.Invalid(
                 $"This card belongs to {holder}. Use that driver ID, or remove the card first.",
@@ -142,12 +157,18 @@ internal sealed class SheetCards(
                 $"Uma empresa pode ter {CardLimits.CardsMax} cartões. Remova antes os sem uso.");
         }
 
-        if (id.Length is 7 or 13 && id.All(char.IsAsciiDigit))
+        if (known is not null)
+        {
+            return;
+        }
+
+        report.CheckZeros(cell, id, x => own.List(CardFilter.OfId(x), 0, 1, false).Count > 0);
+        if (id.Length is < 8 or 13 && id.All(char.IsAsciiDigit))
         {
             report.Warn(
                 cell.Line,
-                "The card ID has 7 or 13 digits. Check that no leading zero was dropped.",
-                "O ID do cartão tem 7 ou 13 dígitos. Confira se falta um zero à esquerda.");
+                "The card ID has 13 digits or fewer than 8. Check that it lost no leading zeros.",
+                "O ID do cartão tem 13 dígitos ou menos de 8. Confira se faltam zeros à esquerda.");
         }
     }
 

@@ -47,10 +47,12 @@ internal sealed class SheetConnector(SheetReport report)
             return null;
         }
 
-        ConnectorStandard? found = SheetPlugs.Find(cell.Value, at.TimeZone, ReadWatts(row));
+        ConnectorStandard? found =
+            SheetPlugs.Find(cell.Value, at.TimeZone, report.Try(() => ReadWatts(row), null));
         if (found is null && SheetPlugs.IsBareCcs(cell.Value))
         {
-            throw cell.Invalid(
+            // Without a time zone, the location has a problem, and may still be in Europe.
+            return at.TimeZone == "" ? ConnectorStandard.Iec62196T2Combo : throw cell.Invalid(
                 "Outside Europe, CCS can be either of two plugs. Write CCS1 or CCS2.",
                 "Fora da Europa, CCS pode ser um de dois plugues. Escreva CCS1 ou CCS2.");
         }
@@ -77,10 +79,14 @@ internal sealed class SheetConnector(SheetReport report)
     public Connector Read(SheetRow row, ConnectorStandard? plug, int number, Connector? known)
     {
         SheetCell power = row[StationColumns.Power];
-        ConnectorStandard standard =
-            plug ?? known?.Standard ?? throw row[StationColumns.Plug].Missing();
-        int? given = ReadWatts(row);
-        int watts = given ?? known?.MaxPowerW ?? throw power.Missing();
+        int? given = report.Try(() => ReadWatts(row), null);
+        int watts = report.Try(() => given ?? known?.MaxPowerW ?? throw power.Missing(), WPerKw);
+        if ((plug ?? known?.Standard) is not { } standard)
+        {
+            report.Check(() => ReadCurrent(row[StationColumns.Current], PowerType.Ac3Phase));
+            throw row[StationColumns.Plug].Missing();
+        }
+
         if (given > OnePhaseWMax && IsDomestic(standard))
         {
             throw TooMuch(power);

@@ -23,8 +23,8 @@ internal sealed class SheetDetails(
 
     /// <summary>Reads the rows of one station. Returns the values for the preview.</summary>
     public string ReadLocation(SheetRow[] rows, LocationId id) =>
-        Read(SheetCell.Shared(rows, StationColumns.Postcode), SiteField.Postcode, id, null)
-        + Read(SheetCell.Shared(rows, StationColumns.Owner), SiteField.Owner, id, null);
+        ReadShared(rows, StationColumns.Postcode, SiteField.Postcode, id)
+        + ReadShared(rows, StationColumns.Owner, SiteField.Owner, id);
 
     /// <summary>Reads the rows of one EVSE. Returns the value for the preview.</summary>
     public string ReadEvse(ConnectorRow[] rows, LocationId id)
@@ -78,6 +78,9 @@ internal sealed class SheetDetails(
 
     private bool HasOwnPrefix(string id) =>
         id.StartsWith($"{self.CountryCode}{self.PartyId}", StringComparison.OrdinalIgnoreCase);
+
+    private string ReadShared(SheetRow[] rows, SheetColumn column, SiteField kind, LocationId id) =>
+        report.Try(() => Read(SheetCell.Shared(rows, column), kind, id, null), "");
 
     private string Read(SheetCell cell, SiteField kind, LocationId id, EvseId? evse)
     {

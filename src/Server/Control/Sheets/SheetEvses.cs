@@ -29,18 +29,21 @@ internal sealed class SheetEvses(
         List<ConnectorRow> all = [];
         foreach (SheetRow row in plugs)
         {
-            int number = ReadNumber(row[StationColumns.Number], all, isPartial);
+            int number = report.Try(
+                () => ReadNumber(row[StationColumns.Number], all, isPartial),
+                known?.Evses.FirstOrDefault()?.Connectors[0] ?? PlugsMax + all.Count);
             EvseId? present = known?.Evses.FirstOrDefault(x => x.Connectors.Contains(number))?.Id;
             ConnectorRow? sibling = all.Find(each => each.Number == number);
-            EvseId id = ReadId(row, present, present ?? sibling?.Evse, all)
+            EvseId? usual = present ?? sibling?.Evse;
+            EvseId id = report.Try(() => ReadId(row, present, usual, all), usual)
                 ?? new EvseId(self, $"{stem}-{number}");
             if (sibling is not null && sibling.Evse != id)
             {
-                throw row[StationColumns.Number].Invalid(
+                report.Check(() => throw row[StationColumns.Number].Invalid(
                     $"Row {sibling.Row.Line} has this number for another EVSE. In OCPP 2.0.1, "
                     + "enter the number of the EVSE in all its rows.",
                     $"A linha {sibling.Row.Line} tem este número para outro EVSE. No OCPP 2.0.1, "
-                    + "informe o número do EVSE em todas as linhas dele.");
+                    + "informe o número do EVSE em todas as linhas dele."));
             }
 
             all.Add(new ConnectorRow(row, number, id));
@@ -55,15 +58,23 @@ internal sealed class SheetEvses(
     {
         EvseId id = own[0].Evse;
         PutEvse? known = state.Evses.GetValueOrDefault(id)?.Published;
+        SheetRow[] rows = [.. own.Select(each => each.Row)];
+        TariffId tariff = report.Try(
+            () => ReadTariff(SheetCell.Shared(rows, StationColumns.Tariff), known?.Tariff),
+            default);
+        string? label = report.Try(
+            () => SheetCell.Shared(rows, StationColumns.Label).Text(LedgerLimits.LabelMax), null);
         List<int> numbers = [.. (served?.Connectors ?? []).Union(own.Select(x => x.Number))];
         List<Connector> connectors = [.. known?.Connectors ?? []];
         PlugRow[] plugs =
         [
             .. from each in own
                orderby numbers.IndexOf(each.Number)
-               select new PlugRow(each.Row, each.Number, _connectors.ReadPlug(each.Row, location)),
+               select new PlugRow(
+                   each.Row, each.Number,
+                   report.Try(() => _connectors.ReadPlug(each.Row, location), null)),
         ];
-        RequireDistinct(plugs, numbers.Count);
+        report.Check(() => RequireDistinct(plugs, numbers.Count));
         Connector?[] matches = numbers.Count == 1
             ? MatchByPlug(plugs, connectors)
             : [.. plugs.Select(x => connectors.ElementAtOrDefault(numbers.IndexOf(x.Number)))];
@@ -77,7 +88,9 @@ internal sealed class SheetEvses(
                     $"Um EVSE tem até {LedgerLimits.ConnectorsMax} conectores. Use outro ID.");
             }
 
-            Connector read = _connectors.Read(each.Row, each.Plug, number, stored);
+            Connector read = report.Try(
+                () => _connectors.Read(each.Row, each.Plug, number, stored),
+                new Connector(number, default, default, 0));
             connectors =
                 [.. connectors.Where(x => x != stored).Append(read).OrderBy(x => x.Number)];
         }
@@ -92,9 +105,6 @@ internal sealed class SheetEvses(
                 + "com OCPP 2.0.1, dê a todos o número do EVSE.");
         }
 
-        SheetRow[] rows = [.. own.Select(each => each.Row)];
-        TariffId tariff = ReadTariff(SheetCell.Shared(rows, StationColumns.Tariff), known?.Tariff);
-        string? label = SheetCell.Shared(rows, StationColumns.Label).Text(LedgerLimits.LabelMax);
         PutEvse wanted = new(
             id, location.Location, key,
             [.. connectors.Select(x => tariff == known?.Tariff ? x : x with { Tariff = null })],
@@ -164,7 +174,8 @@ internal sealed class SheetEvses(
 
     private SheetRow[] Split(SheetRow row)
     {
-        SheetRow[] plugs = SheetPlugs.Split(row);
+        SheetRow[]? plugs = report.Try(() => SheetPlugs.Split(row), null);
+        plugs ??= [row.With(StationColumns.Plug, "CCS2")];
         if (plugs.Length > 1 && row[StationColumns.Number].IsEmpty)
         {
             report.Warn(

@@ -59,13 +59,16 @@ internal sealed partial class SheetLocations
     /// <param name="present">The location of its published EVSEs, if it has any.</param>
     public PutLocation Read(SheetRow[] rows, LocationId? present)
     {
-        Func<SheetColumn, SheetCell> cell = column => CellOf(rows, column, present is null);
-        PutLocation location = Apply(Identify(cell, present), cell, rows[0]);
+        Func<SheetColumn, SheetCell> cell =
+            column => _report.Try(() => CellOf(rows, column, present is null), rows[0][column]);
+        PutLocation location = _report.Try(
+            () => Apply(Identify(cell, present), cell, rows[0]),
+            new PutLocation(new(_self, $"row-{rows[0].Line}"), "", "", "", 0, 0, "", null));
         foreach (SheetRow row in rows)
         {
             GeoPoint own = new(
-                Degrees(row[StationColumns.Latitude], 90, location.LatitudeE6),
-                Degrees(row[StationColumns.Longitude], 180, location.LongitudeE6));
+                TryDegrees(row[StationColumns.Latitude], 90, location.LatitudeE6),
+                TryDegrees(row[StationColumns.Longitude], 180, location.LongitudeE6));
             if (own.DistanceM(PointOf(location)) > UploadLimits.SheetSiteMeters)
             {
                 _report.Warn(
@@ -155,21 +158,31 @@ internal sealed partial class SheetLocations
     [GeneratedRegex(@",[\s0-9-]*(\p{L}[^0-9,]*)$")]
     private static partial Regex CityAtEnd();
 
+    private int TryDegrees(SheetCell angle, int max, int? stored) =>
+        _report.Try(() => Degrees(angle, max, stored), 0);
+
     private PutLocation Apply(LocationId id, Func<SheetColumn, SheetCell> cell, SheetRow row)
     {
         if (_read.TryGetValue(id, out (PutLocation Location, int Line) first))
         {
             PutLocation again = Overlay(id, first.Location, cell, row);
-            SheetColumn? differing = s_fields
-                .Where(each => !each.Of(again).Equals(each.Of(first.Location)))
-                .Select(each => each.Column).FirstOrDefault();
-            return differing is null
-                ? first.Location
-                : throw cell(differing).DiffersFrom(first.Line);
+            _report.ReadEach(
+                s_fields.Where(each => each.Of(first.Location) is not ""
+                    && !each.Of(again).Equals(each.Of(first.Location))),
+                each => throw cell(each.Column).DiffersFrom(first.Line));
+            return first.Location;
         }
 
+        int problems = _report.Problems;
         PutLocation? published = _state.Locations.GetValueOrDefault(id);
         PutLocation wanted = Overlay(id, published, cell, row);
+        _read[id] = (wanted, row.Line);
+        Index(wanted);
+        if (_report.Problems > problems)
+        {
+            return wanted;
+        }
+
         if (wanted.TimeZone != published?.TimeZone && _state.Of(Tables.Booked).ContainsKey(id))
         {
             throw cell(StationColumns.Zone).Invalid(
@@ -177,8 +190,6 @@ internal sealed partial class SheetLocations
                 "O fuso não pode mudar enquanto o local tiver reservas. Deixe-o em branco.");
         }
 
-        _read[id] = (wanted, row.Line);
-        Index(wanted);
         _zones.Check(row.Line, wanted.TimeZone, PointOf(wanted));
         RecordChange compared = new(wanted, published);
         if (_report.Count("LOCATIONS", compared.IsNew, compared.Differs))
@@ -289,24 +300,19 @@ internal sealed partial class SheetLocations
         string name = Text(StationColumns.Location, () => known?.Name);
         string address =
             Text(StationColumns.Address, () => known?.Address ?? FindAddress(cell, row));
-        PutLocation wanted = new(
-            id,
-            name,
-            address,
-            Text(StationColumns.City, () => known?.City ?? FindCity(address, row)),
-            Degrees(cell(StationColumns.Latitude), 90, known?.LatitudeE6),
-            Degrees(cell(StationColumns.Longitude), 180, known?.LongitudeE6),
-            "",
-            known?.Hours);
-        SheetCell zone = cell(StationColumns.Zone);
-        return wanted with
-        {
-            TimeZone = zone.IsEmpty && known is not null
-                ? known.TimeZone
-                : _zones.Read(zone, PointOf(wanted)),
-        };
+        string city = Text(StationColumns.City, () => known?.City ?? FindCity(address, row));
+        int problems = _report.Problems;
+        int north = TryDegrees(cell(StationColumns.Latitude), 90, known?.LatitudeE6);
+        int east = TryDegrees(cell(StationColumns.Longitude), 180, known?.LongitudeE6);
+        bool isGuessed = known is null && _report.Problems == problems;
+        string zone = cell(StationColumns.Zone).IsEmpty && !isGuessed
+            ? known?.TimeZone ?? ""
+            : _report.Try(() => _zones.Read(cell, new(north, east)), "");
+        return new(id, name, address, city, north, east, zone, known?.Hours);
 
-        string Text(SheetColumn column, Func<string?> otherwise) =>
-            cell(column).Text(LedgerLimits.TextMax) ?? otherwise() ?? throw cell(column).Missing();
+        string Text(SheetColumn column, Func<string?> otherwise) => _report.Try(
+            () => cell(column).Text(LedgerLimits.TextMax) ?? otherwise()
+                ?? throw cell(column).Missing(),
+            cell(column).Value);
     }
 }

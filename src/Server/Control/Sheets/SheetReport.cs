@@ -23,19 +23,33 @@ internal sealed class SheetReport(Sheet sheet, Language t)
     /// <summary>The number of stations or drivers that those records belong to.</summary>
     public int ChangedRows => _rows.Count(each => each.Change != ImportPlan.Unchanged);
 
-    /// <summary>Reads each record, and notes the first problem of those that are invalid.</summary>
+    /// <summary>It grows with each problem. A record with one has placeholders for values.
+    /// </summary>
+    public int Problems => _problems.Count;
+
+    /// <summary>Notes the problem of a value, and returns a placeholder, so that the reading goes
+    /// on and finds the other problems too. A file with a problem is never imported.</summary>
+    public T Try<T>(Func<T> read, T placeholder)
+    {
+        try
+        {
+            return read();
+        }
+        catch (InvalidCellException invalid)
+        {
+            _problems.Add(invalid);
+            return placeholder;
+        }
+    }
+
+    public void Check(Action check) => ReadEach([check], each => each());
+
+    /// <summary>Reads each record, even if earlier ones are invalid.</summary>
     public void ReadEach<T>(IEnumerable<T> records, Action<T> read)
     {
         foreach (T each in records)
         {
-            try
-            {
-                read(each);
-            }
-            catch (InvalidCellException invalid)
-            {
-                _problems.Add(invalid);
-            }
+            Try(() => { read(each); return true; }, false);
         }
     }
 
@@ -64,6 +78,23 @@ internal sealed class SheetReport(Sheet sheet, Language t)
         _doubts.Add((
             cell.Line,
             t[$"'{value}' is read as {meaning}.", $"'{value}' é lido como {meaning}."], true));
+    }
+
+    /// <summary>Warns if a new ID is a known one whose leading zeros a spreadsheet has dropped.
+    /// </summary>
+    public void CheckZeros(SheetCell cell, string id, Func<string, bool> isKnown)
+    {
+        const int ZerosMax = 6;
+        if (id.All(char.IsAsciiDigit)
+            && Enumerable.Range(1, ZerosMax).Any(n => isKnown(new string('0', n) + id)))
+        {
+            Warn(
+                cell.Line,
+                "The ID is new, but you have the same one with leading zeros. If you mean that "
+                + "one, format the column as text, and type the zeros again.",
+                "O ID é novo, mas você já tem o mesmo com zeros à esquerda. Se quis dizer aquele, "
+                + "formate a coluna como texto e digite os zeros de novo.");
+        }
     }
 
     public SheetPreviewAnswer Describe() => new(

@@ -1,6 +1,7 @@
 using Tomada.Import.Ocpi;
 using Tomada.Import.Zones;
 using Tomada.Ledger;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Routing;
 
 namespace Tomada.Node.Control.Sheets;
@@ -12,11 +13,12 @@ internal sealed class SheetZones(Edition edition, string country, SheetReport re
         zone.StartsWith("Europe/", StringComparison.Ordinal)
         || zone is "Atlantic/Azores" or "Atlantic/Madeira" or "Atlantic/Canary";
 
-    public string Read(SheetCell cell, GeoPoint at)
+    public string Read(Func<SheetColumn, SheetCell> cells, GeoPoint at)
     {
+        SheetCell cell = cells(StationColumns.Zone);
         string? zone = cell switch
         {
-            { IsEmpty: true } => Find(cell, at),
+            { IsEmpty: true } => Find(cells, at),
             _ when LocalClock.IsZone(edition, cell.Value) => cell.Value,
             _ => TimeZones.OfCity(cell.Value),
         };
@@ -39,12 +41,16 @@ internal sealed class SheetZones(Edition edition, string country, SheetReport re
         }
     }
 
-    private string Find(SheetCell cell, GeoPoint at)
+    private string Find(Func<SheetColumn, SheetCell> cells, GeoPoint at)
     {
+        SheetCell cell = cells(StationColumns.Latitude);
         string[] near = TimeZones.Near(at);
         if (near.Length == 0)
         {
-            throw cell.Invalid(
+            bool isLongitude = TimeZones
+                .Near(at with { LongitudeMicrodegrees = -at.LongitudeMicrodegrees })
+                .Any(zone => TimeZones.IsIn(country, zone));
+            throw (isLongitude ? cells(StationColumns.Longitude) : cell).Invalid(
                 "The position is at sea. Check the order of latitude and longitude, and their "
                 + "minus signs. If they are right, enter the time zone.",
                 "A posição fica no mar. Confira a ordem da latitude e da longitude, e os sinais "

@@ -27,9 +27,6 @@ internal sealed class StationSheet
     private readonly Dictionary<string, string> _identities;
     private readonly Dictionary<EvseId, int> _lineOf = [];
 
-    /// <summary>The names of locations whose first station has a problem.</summary>
-    private readonly HashSet<string> _unread = [];
-
     public StationSheet(
         Sheet sheet, SheetReport report, LedgerState state, ChargerAdmission chargers,
         DeviceRegistry registry, Database? ocpi, IReadOnlyList<StationShown> reported)
@@ -88,17 +85,10 @@ internal sealed class StationSheet
 
     private void Read(SheetRow[] rows)
     {
-        string place = rows[0][StationColumns.Location].Key;
-        if (place.Length > 0 && !_unread.Add(place) && rows[0][StationColumns.Address].IsEmpty)
-        {
-            // It relies on an invalid row for its location, so it would only seem incomplete.
-            return;
-        }
-
-        SheetCell identity = rows[0][StationColumns.Station];
-        string station = DeviceIdOf(identity);
+        (SheetCell identity, int problems) = (rows[0][StationColumns.Station], _report.Problems);
+        (string id, string station) =
+            _report.Try(() => ClaimIdentity(identity), (identity.Value, $"row-{identity.Line}"));
         PublicKey? key = _chargers.FindKey(station);
-        string id = ClaimIdentity(identity, station);
         ChargerConfig? known = _known.GetValueOrDefault(station);
         List<ConnectorRow> connectors = _evses.Assign(rows, station, known);
         ImmutableArray<ChargerEvse> served = known?.Evses ?? [];
@@ -106,20 +96,23 @@ internal sealed class StationSheet
             .Select(each => _state.Evses.GetValueOrDefault(each)?.Published.Location)
             .FirstOrDefault(each => each is not null);
         ConnectorRow[][] evses = [.. connectors.GroupBy(x => x.Evse).Select(x => x.ToArray())];
-        Array.ForEach(evses, own => ClaimEvse(own[0], id, key, present));
+        _report.ReadEach(evses, own => ClaimEvse(own[0], id, key, present));
 
         int before = _report.Changes;
         PutLocation location = Locations.Read(rows, present);
-        _unread.Remove(place);
         List<string> details =
             [SheetLocations.Describe(location) + Details.ReadLocation(rows, location.Location)];
         _report.ReadEach(evses, own =>
         {
+            string official = _report.Try(() => Details.ReadEvse(own, location.Location), "");
             ChargerEvse? old = served.FirstOrDefault(each => each.Id == own[0].Evse);
             (PutEvse evse, ChargerEvse now) = _evses.Read(own, location, key, old);
-            served = old is null ? served.Add(now) : served.Replace(old, now);
-            CompareEvse(station, evse, own[0].Row.Line);
-            details.Add(Describe(evse) + Details.ReadEvse(own, location.Location));
+            if (_report.Problems == problems)
+            {
+                served = old is null ? served.Add(now) : served.Replace(old, now);
+                CompareEvse(station, evse, own[0].Row.Line);
+                details.Add(Describe(evse) + official);
+            }
         });
         CompareStation(
             new WantedCharger(id, station, known is null, served, null), known,
@@ -187,9 +180,10 @@ internal sealed class StationSheet
         && _registry.IsEnrolled(new(_registry.Company, DeviceKind.Station, station))
         && _chargers.FindKey(station) is null;
 
-    /// <summary>Returns the identity as the gateway spells it.</summary>
-    private string ClaimIdentity(SheetCell cell, string station)
+    /// <summary>Returns the identity as the gateway spells it, and the device ID.</summary>
+    private (string Id, string Station) ClaimIdentity(SheetCell cell)
     {
+        string station = DeviceIdOf(cell);
         cell.RequireText();
         bool isNew = _identities.TryAdd(station, cell.Value);
         string id = _identities[station];
@@ -208,7 +202,7 @@ internal sealed class StationSheet
                 $"Um gateway atende {OcppLimits.ChargersMax} estações. Remova antes as sem uso.");
         }
 
-        return id;
+        return (id, station);
     }
 
     /// <summary>A station may take an EVSE that no other station or backend serves.</summary>
