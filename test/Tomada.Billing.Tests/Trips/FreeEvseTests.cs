@@ -1,8 +1,10 @@
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Control;
+using Tomada.Primitives;
 
 namespace Tomada.Billing.Tests.Trips;
 
@@ -15,6 +17,13 @@ public class FreeEvseTests
         await using TripWorld world = await TripWorld.StartAsync();
         ReservedLegBody leg = (await world.ConfirmedAsync(4, TimeSpan.FromHours(2))).Legs!.Value[0];
         Assert.Contains("has no reservation now", Make(world, "dc-1", Shown(true)).Why);
+
+        await world.PassUntilAsync(leg.Window.From.Plus(TimeSpan.FromMinutes(5)));
+        Assert.Equal(
+            "The driver is not 15 minutes late yet. You can free the EVSE from "
+            + $"{Display.Zoned(leg.Window.From.Plus(TimeSpan.FromSeconds((16 * 60) - 0.001)))}.",
+            Make(world, "dc-1", Shown(true)).Why);
+        Assert.StartsWith("O atraso", Make(world, "dc-1", Shown(true), Language.Portuguese).Why);
 
         // Trips of this world may take an hour to be decided, which is over by then.
         await world.PassUntilAsync(leg.Window.From.Plus(TimeSpan.FromMinutes(15)));
@@ -32,11 +41,11 @@ public class FreeEvseTests
     }
 
     private static (BreakLeg? Free, string? Why) Make(
-        TripWorld world, string name, StationShown station)
+        TripWorld world, string name, StationShown station, Language? language = null)
     {
         NoShowEndpoint.TryMake(
             world.Ledger.State, world.Ledger.Now(), name, [station], _ => null,
-            out BreakLeg? free, out string? why);
+            out BreakLeg? free, out string? why, language);
         return (free, why);
     }
 

@@ -25,6 +25,15 @@ internal sealed class QuorumGuard(LedgerClient ledger, PeerNetwork peers, Health
         ];
         if (missing.Length > Quorum.CrashesSurvived(members.Length))
         {
+            if (isReported && IsNotVoting(ledger.Self))
+            {
+                throw ControlProblem.NotReady(
+                    "Nothing was submitted, because your own node is not voting, as after a "
+                    + "restore. The dashboard shows the cause under Needs attention.",
+                    "Nada foi enviado, porque o seu próprio nó não está votando, como após uma "
+                    + "restauração. O painel mostra a causa em Requer atenção.");
+            }
+
             string names = string.Join(", ", missing);
             int votes = Quorum.Votes(members.Length);
             throw ControlProblem.NotReady(
