@@ -34,13 +34,6 @@ internal sealed class Staff(SimulatedNetwork network)
         string? why = await BillAsync(id, session, null) is null
             ? null
             : await BillAsync(id, session, card);
-        if (why?.Contains("Write it off first", StringComparison.Ordinal) == true)
-        {
-            await DecideAsync(Review.WriteOffAsync(id, null));
-            await network.Time.PassAsync(30);
-            why = await BillAsync(id, session, card);
-        }
-
         await network.Time.PassAsync(30);
         EmspService emsp = network.HomeOf(session.Visit.Driver).Emsp;
         foreach (WaitingRequest each in emsp.Requests.List())

@@ -82,7 +82,7 @@ internal sealed class CpoSessionEndpoints(
             (BillSessionRequest request, HttpContext context) => self().DecideAsync(
                 context, "bill", request.Note,
                 review => (id, note, cause) => review.BillAsync(
-                    id, request.EnergyWh, request.End, note, ChangesOf(request), cause)));
+                    id, request.EnergyWh, request.End, note, self().ChangesOf(request), cause)));
         routes.Post(
             Route("preview", "previewSessionBill", StaffRole.Look,
                 "Price a request to bill a session without billing it. It fails as billing would."),
@@ -114,8 +114,19 @@ internal sealed class CpoSessionEndpoints(
             $"Cannot {verb} session {result.Session.Id.ToShortString()}: {why}.", result.Portuguese)
         : result.Session;
 
-    private static BillChanges ChangesOf(BillSessionRequest request)
+    private BillChanges ChangesOf(BillSessionRequest request)
     {
+        if (request.CardNumber is { } number)
+        {
+            // Another eMSP can list the same ID, and must not be asked instead.
+            request = request is { Card: null, Payer: null }
+                && emsp.Require().Cards.Describe(number, showsId: true) is { } card
+                    ? request with { Card = card.Id, Payer = config.Company.Value }
+                    : throw ControlProblem.Invalid(
+                        "cardNumber", $"{number}", "an own card, and neither 'card' nor 'payer'",
+                        "um dos seus cartões");
+        }
+
         CompanyId payer = default;
         if (request.Payer is { } text && !CompanyId.TryParse(text, out payer))
         {
@@ -131,7 +142,10 @@ internal sealed class CpoSessionEndpoints(
 
         return new(
             request.Start, request.Amount, request.Payer is null ? null : payer, request.Card,
-            request.Owed);
+            request.Owed)
+        {
+            ResetsAmount = request.ResetAmount == true,
+        };
     }
 
     private CpoSessionPageAnswer List(HttpContext context)
@@ -275,10 +289,16 @@ internal sealed class CpoSessionEndpoints(
     }
 
     // Once the ledger has a CDR, that states what is owed.
-    internal CpoSessionAnswer AnswerOf(CpoSession session) =>
-        session.IsOffLedger(config.Company) || session.State is CpoState.Held or CpoState.Reporting
-            ? ItemOf(session) with { Owed = cpo.Review.FindOwed(session) }
-            : ItemOf(session);
+    internal CpoSessionAnswer AnswerOf(CpoSession session) => ItemOf(session) with
+    {
+        Owed = session.IsOffLedger(config.Company)
+            || session.State is CpoState.Held or CpoState.Reporting
+                ? cpo.Review.FindOwed(session)
+                : null,
+        Actions = cpo.Review.ListActions(session),
+        CorrectedAmount = session.Corrected?.Amount,
+        NextPayer = session.NextRequest?.Home.Value,
+    };
 
     private CpoSessionAnswer ItemOf(CpoSession session) => new(
         session.Id.ToString(),

@@ -10,6 +10,7 @@ using Tomada.Node.Control.Staff;
 using Tomada.Node.Evses;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Storage;
 using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
 
@@ -17,7 +18,8 @@ namespace Tomada.Node.Control;
 
 /// <summary>The routes that report on this company's locations and EVSEs.</summary>
 internal sealed class EvseEndpoints(
-    EvseMonitor monitor, Overview overview, LedgerClient ledger, OcpiService ocpi, PublicSite site)
+    EvseMonitor monitor, Overview overview, LedgerClient ledger, OcpiService ocpi, PublicSite site,
+    NodeStore store)
 {
     private static readonly ControlParameter s_location = new(
         "location", typeof(string), "Only this location, as COMPANY/LOCATION.");
@@ -89,8 +91,16 @@ internal sealed class EvseEndpoints(
                 + "Confira o ID.");
     }
 
-    private Task<OverviewAnswer> OverviewAsync(HttpContext context) =>
-        overview.ReadAsync(monitor, DaysOf(context), context.RequestAborted);
+    private async Task<OverviewAnswer> OverviewAsync(HttpContext context) =>
+        await overview.ReadAsync(monitor, DaysOf(context), context.RequestAborted) with
+        {
+            UptimeSince = FindRestore(DaysOf(context)),
+        };
+
+    /// <summary>Backups have no outages, so even a brief gap can lose all earlier ones.</summary>
+    private Timestamp? FindRestore(int days) => store.Gaps.All
+        .Select(gap => (Timestamp?)ledger.State.Clock.ToLedger(new(gap.UntilMs)))
+        .LastOrDefault(at => at > ledger.Now().Plus(-TimeSpan.FromDays(days)));
 
     private static int DaysOf(HttpContext context) => s_days.Number(context) switch
     {
@@ -117,8 +127,12 @@ internal sealed class EvseEndpoints(
     {
         IReadOnlyDictionary<EvseId, EvseUptime> uptime =
             overview.UptimeOf(EvseLimits.DaysDefault);
+        Timestamp? since = FindRestore(EvseLimits.DaysDefault);
         return (seen, evse) => seen.Describe(
-            evse, monitor.History, Overview.Permille(uptime.GetValueOrDefault(evse.Id)));
+            evse, monitor.History, Overview.Permille(uptime.GetValueOrDefault(evse.Id))) with
+        {
+            UptimeSince = since,
+        };
     }
 
     private Task<EvseListAnswer> ListAsync(HttpContext context)

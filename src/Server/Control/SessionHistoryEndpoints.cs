@@ -6,6 +6,7 @@ using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.DriverApp;
 using Tomada.Node.Ocpi;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sessions;
@@ -23,6 +24,7 @@ internal sealed class SessionHistoryEndpoints(
     LedgerClient ledger,
     NodeStore store,
     HistoryReader histories,
+    CpoService cpo,
     CpoSessionEndpoints cpoSessions,
     SignedValueService signedValues,
     OcpiService ocpi)
@@ -208,7 +210,7 @@ internal sealed class SessionHistoryEndpoints(
     private SessionDetailAnswer Find(HistoryView history, string id)
     {
         SessionDetails details =
-            new(drivers.Records.In(history), store.Chain, cpoSessions.AnswerOf);
+            new(drivers.Records.In(history), store.Chain, cpoSessions.AnswerOf, cpo.Delays);
         SessionDetailAnswer? found = ProblemException.Parse(
             id, details.Find, () => ControlProblem.Invalid(
                 s_id.Name, id, "an ID from the session list", "um ID da lista de sessões"));

@@ -3,12 +3,13 @@ using Tomada.DeviceApi;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Devices;
 using Tomada.Node.Roaming.Emsp;
 
 namespace Tomada.Node.Control;
 
 /// <summary>The routes with which staff decide the sessions that CPOs ask them to accept.</summary>
-internal sealed class SessionRequestEndpoints(EmspService emsp)
+internal sealed class SessionRequestEndpoints(EmspService emsp, CompanyDevices devices)
 {
     private const int PrefixMin = 4;
 
@@ -48,7 +49,14 @@ internal sealed class SessionRequestEndpoints(EmspService emsp)
     }
 
     private SessionRequestListAnswer List() => new(
-        [.. emsp.Requests.List().Select(AnswerOf)], [.. emsp.Unreported.List().Select(AnswerOf)]);
+        [.. emsp.Requests.List().Select(AnswerOf).Select(AddNames)],
+        [.. emsp.Unreported.List().Select(AnswerOf).Select(AddNames)]);
+
+    private SessionRequestAnswer AddNames(SessionRequestAnswer each) => each with
+    {
+        DriverName = each.Driver is { } id ? devices.Registry.Names.Of(id) : null,
+        CardName = emsp.Cards.NameOf(each.Card),
+    };
 
     /// <summary>Accepts a request, or rejects it if there is a reason.</summary>
     private async Task<SessionRequestAnswer> DecideAsync(HttpContext context, string? rejection)
@@ -92,6 +100,7 @@ internal sealed class SessionRequestEndpoints(EmspService emsp)
 
         throw ControlProblem.NotFound(
             $"No request with an ID that starts with {id} is waiting. It may have been decided or "
-            + "changed. Check 'tomada session requests'.");
+            + "changed. Check 'tomada session requests'.",
+            "Este pedido já foi decidido ou alterado. Confira a lista.");
     }
 }

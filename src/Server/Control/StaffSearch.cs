@@ -87,6 +87,7 @@ internal sealed class StaffSearch(
         // A match would reveal a masked ID, also through a label that is masked with it.
         List<OwnCardAnswer> byId =
             maySeeIds && CardId.Normalize(text) is { } id ? List(CardFilter.OfId(id)) : [];
+        byId.AddRange(text.StartsWith('*') ? List(CardFilter.OfMask(text)) : []);
         return byId.Union(List(CardFilter.OfLabelPart(text)).Where(
             each => maySeeIds || each.Label != each.Id));
 

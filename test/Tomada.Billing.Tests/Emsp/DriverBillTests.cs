@@ -101,6 +101,11 @@ public sealed class DriverBillTests : IAsyncDisposable
         JournalLine[] lines =
             [.. Enumerable.Range(0, 12).Select(s_november.Plus).SelectMany(Bills.List)];
         Assert.Contains(lines, each => each.Corrects is not null);
+        Assert.Equal(
+            Enumerable.Range(0, 12).Select(s_november.Plus)
+                .Where(month => Bills.List(month).Any() && !exported.ContainsKey(month))
+                .Select(month => $"{month}"),
+            (await Bills.SumAsync(s_november, Stop)).OpenMonths);
         Assert.Distinct(lines.Select(each => each.Id));
         Assert.All(lines, each => Assert.Equal(each.Net.Amount, 4 * each.Tax.Amount));
         foreach (Sold sold in _sold)

@@ -217,22 +217,81 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Another_payer_needs_a_write_off_first()
+    public async Task Another_payer_is_asked_once_the_first_one_is_credited()
     {
         CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());
         _world.Cards.Add(new("bia", Driver: "bia") { Whitelist = "NEVER" });
         await _world.SettleAsync();
-        Assert.Contains("Write it off first", await BillAsync(billed, new(Card: "bia")));
+        Assert.Contains("no eMSP lists", await BillAsync(billed, new(Card: "caio")));
+        Assert.Contains("at most", await BillAsync(billed, new(Amount: Brl(2_001), Card: "bia")));
+        Assert.Equal([2_000], _world.Billed);
 
-        await _world.Cpo.Review.WriteOffAsync(billed.Id, null);
-        await _world.FindAsync(billed.Id);
         Assert.Null(await BillAsync(billed, new(Card: "bia")));
+        Assert.Empty(_world.Billed);
         await Requests.AcceptAsync(Requests.List().Single());
         await _world.FindAsync(billed.Id);
 
         Assert.Equal([2_000], _world.Billed);
         Assert.Equal(0, _world.Emsp.SessionsOf("ana", 9).Single().Describe()!.Cost.Amount);
         Assert.Equal(2_000, _world.Emsp.SessionsOf("bia", 9).Single().Describe()!.Cost.Amount);
+    }
+
+    [Fact]
+    public async Task The_first_payer_can_be_billed_again_if_the_other_one_rejects()
+    {
+        CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());
+        _world.Cards.Add(new("bia", Driver: "bia") { Whitelist = "NEVER" });
+        await _world.SettleAsync();
+        await BillAsync(billed, new(Card: "bia"));
+
+        Requests.Reject(Requests.List().Single(), "not her");
+
+        Assert.Equal(HoldCode.NotAccepted, (await _world.FindAsync(billed.Id)).MainCause);
+        Assert.Null(await BillAsync(billed, new()));
+        Assert.Equal([2_000], _world.Billed);
+    }
+
+    [Fact]
+    public async Task A_change_of_payer_is_stored_at_once_and_ends_if_the_cdr_stays()
+    {
+        CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());
+        _world.Cards.Add(new("bia", Driver: "bia") { Whitelist = "NEVER" });
+        await _world.SettleAsync();
+
+        CpoSession stored = (await _world.Cpo.Review.BillAsync(
+            billed.Id, null, null, null, new(Card: "bia"))).Session;
+
+        CpoSession read = CpoSession.Codec.Decode(CpoSession.Codec.Encode(stored));
+        Assert.Equal((CpoState.Revoking, null), (read.State, read.Request));
+        CpoSession revoked = read.Apply(new CpoEvent.CdrRevoked()) with { IsEndSent = true };
+        Assert.True(revoked is { IsOpen: true, NextRequest: not null });
+        CpoSession held = read.Apply(new CpoEvent.Blocked(new(HoldCode.LedgerRejected)));
+        Assert.True(held is { State: CpoState.Held, Request: null, NextRequest: null });
+    }
+
+    [Fact]
+    public async Task The_node_lists_the_decisions_that_a_session_allows()
+    {
+        SessionReview review = _world.Cpo.Review;
+        ReportRequest report = await _world.ChargeAsync();
+        CpoSession session = await _world.SendAsync(report with { Reason = null });
+        Assert.Equal(["stop"], review.ListActions(session));
+        Assert.Equal(["bill", "write-off"], review.ListActions(await _world.SendAsync(report)));
+
+        await review.WriteOffAsync(session.Id, null);
+
+        Assert.Equal(["bill"], review.ListActions(await _world.FindAsync(session.Id)));
+    }
+
+    [Fact]
+    public async Task A_correction_can_end_an_earlier_amount_and_keep_the_rest()
+    {
+        CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());
+        await BillAsync(billed, new(Amount: Brl(900)), energyWh: 6_000);
+
+        Assert.Null(await BillAsync(billed, new() { ResetsAmount = true }));
+
+        Assert.Equal([1_200], _world.Billed);
     }
 
     [Fact]

@@ -7,6 +7,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Control;
 using Tomada.Node.Roaming;
+using Tomada.Node.Sessions;
 using Tomada.Primitives;
 using static Tomada.Billing.Tests.World.SimulatedNetwork;
 
@@ -114,6 +115,10 @@ public sealed class DelayTests : IAsyncDisposable
         _network.Calls.Reconnect(CpoId);
         await _network.Time.PassAsync(60);
         Assert.Equal((0, CreditReason.Delayed), (Owed, _network.Cpo.Store.FindCreditReason(_leg)));
+        var emsp = _network.EmspNode.Services;
+        SessionDetails details =
+            new(emsp.Records.In(emsp.Cpo.History), null, _ => null!, emsp.Cpo.Delays);
+        Assert.Equal("DELAYED", details.Find($"{_leg}")!.CreditReason);
     }
 
     [Fact]

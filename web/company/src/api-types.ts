@@ -4428,6 +4428,13 @@ export interface components {
             card?: string;
             /** @description What the payer is billed under its plan. It excludes `amount`, `payer` and `card`. */
             owed?: components["schemas"]["Money"];
+            /**
+             * Format: int64
+             * @description The number of one of this company's cards, in place of `card`.
+             */
+            cardNumber?: number;
+            /** @description If true, the amount of an earlier correction is not kept. */
+            resetAmount?: boolean;
         };
         /** @description The sum of a month's lines in one currency. */
         BillTotal: {
@@ -5118,6 +5125,12 @@ export interface components {
             owed: null | components["schemas"]["Owed"];
             /** @description The roaming partner that pays. `home` is then this company. */
             partner: null | string;
+            /** @description The decisions that it allows now: stop, bill, write-off or dismiss. Absent in lists. */
+            actions: null | string[];
+            /** @description The list amount that staff have set. */
+            correctedAmount: null | components["schemas"]["Money"];
+            /** @description The eMSP that is asked once the earlier payer is credited. */
+            nextPayer: null | string;
         };
         /** @description A page of sessions at this company's EVSEs. */
         CpoSessionPage: {
@@ -5267,6 +5280,8 @@ export interface components {
              * @default true
              */
             complete: boolean;
+            /** @description All months that have lines and are not closed, oldest first. */
+            openMonths: null | string[];
         };
         /** @description A driver who needs a sign-in link. */
         DriverLinkRequest: {
@@ -5561,6 +5576,8 @@ export interface components {
             hasStation: boolean;
             /** @description How firmly it holds a reservation: LOCKED, PROMISED or NONE. */
             keeps: string;
+            /** @description Set after a restore: the uptime may lack earlier outages. */
+            uptimeSince: null | components["schemas"]["Time"];
         };
         /** @description An invoice or credit note that another company should send. */
         ExpectedInvoice: {
@@ -8423,6 +8440,8 @@ export interface components {
             withoutStation: number;
             /** @description Set if this node has not counted all blocks, or has lost data: the totals may lack charges from before this time. */
             countedSince: null | components["schemas"]["Time"];
+            /** @description Set after a restore: the uptime may lack earlier outages. */
+            uptimeSince: null | components["schemas"]["Time"];
         };
         /** @description One day in the time zone of the network's periods, or else in UTC. */
         OverviewDay: {
@@ -9452,7 +9471,7 @@ export interface components {
             price: null | components["schemas"]["LedgerCdrPrice"];
             /** @description The record of a penalty or a no-show fee. */
             fee: null | components["schemas"]["LedgerBrokenLeg"];
-            /** @description Why this company's node found that its no-show fee is not due: NO_EVIDENCE, OUTAGE, UNUSABLE, MOVED, CAME, REPLACED or DELAYED. Null otherwise, and at the eMSP. */
+            /** @description Why this company's node found that its no-show fee is not due: NO_EVIDENCE, OUTAGE, UNUSABLE, MOVED, CAME, REPLACED or DELAYED. The eMSP knows only DELAYED. */
             creditReason: null | string;
             /** @description The dispute, open or ended. */
             dispute: null | components["schemas"]["LedgerDispute"];
@@ -9520,6 +9539,10 @@ export interface components {
             card: null | number;
             /** @description Why the CPO's node did not bill it. The CPO wrote this text. */
             why: null | string;
+            /** @description The driver's name, if staff entered one. */
+            driverName: null | string;
+            /** @description The card's label, or else its masked ID. */
+            cardName: null | string;
         };
         /** @description The sessions that wait for this company's acceptance. */
         SessionRequestList: {
@@ -9572,9 +9595,11 @@ export interface components {
             driverName: null | string;
             /**
              * Format: int64
-             * @description The number of the card that started the session.
+             * @description The number of the card that started the session, even if it was rejected.
              */
             card: null | number;
+            /** @description That card's label, or else its masked ID. */
+            cardName: null | string;
             /** @description The roaming partner that pays. `emsp` is then this company, which authorized the session for it. */
             partner: null | string;
             /** @description What the payer owes after all credits: an own driver, a roaming partner or another member. Null if nobody pays, or if the amount is unknown. */

@@ -198,6 +198,10 @@ public sealed record CpoSession(
     /// <summary>Present while it waits for the eMSP's staff.</summary>
     public PaymentRequest? Request => State == CpoState.Held ? Corrected?.Request : null;
 
+    /// <summary>The request that follows once its earlier payer owes nothing.</summary>
+    public PaymentRequest? NextRequest =>
+        State is CpoState.Revoking or CpoState.WrittenOff ? Corrected?.Request : null;
+
     /// <summary>The most that the CPO asks, if that may be less than the tariff gives.</summary>
     public Money? Most => Corrected?.Amount ?? CertainCost ?? Backend?.Most;
 
@@ -221,7 +225,7 @@ public sealed record CpoSession(
     /// <summary>Whether the node still has work to do for it.</summary>
     public bool IsOpen => State is CpoState.Charging or CpoState.Reporting or CpoState.Revoking
         || (!IsEndSent && HasPayer) || Next is not null || IsHeldWithUnusedLeg
-        || Request is not null;
+        || (Request ?? NextRequest) is not null;
 
     /// <summary>The billed start. Time at the EVSE before the authorization is free.</summary>
     public Timestamp Start => Corrected?.Start

@@ -86,6 +86,10 @@ public static class SessionLifecycle
         Delayed => Delay(session, new(HoldCode.ReportDelayed, session.Home)),
         EmspDeferred(var why) => session with { EmspWait = why },
         WaitEnded => session with { EmspWait = null },
+
+        // If a CDR cannot be revoked, no other payer may be asked.
+        Blocked(var cause) when session.NextRequest is not null =>
+            Hold(WithoutRequest(session), [cause]),
         Blocked(var cause) => Hold(session, [cause]),
         LegLost when !session.HasCharged => Finish(session, CpoState.Recorded),
         LegLost(var cause) => Hold(session, [cause]),

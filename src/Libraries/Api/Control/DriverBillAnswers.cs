@@ -14,9 +14,10 @@ namespace Tomada.Api.Control;
 /// can have lines that you have billed already.</param>
 /// <param name="Complete">False if the node has lost data of this month, so that sales may be
 /// missing.</param>
+/// <param name="OpenMonths">All months that have lines and are not closed, oldest first.</param>
 public sealed record DriverBillsAnswer(
     string Month, string TimeZone, bool Ended, bool Exported, BillTotalAnswer[] Totals,
-    int Unpriced, bool MayRepeat, bool Complete = true);
+    int Unpriced, bool MayRepeat, bool Complete = true, string[]? OpenMonths = null);
 
 /// <summary>Closes a month of the drivers' bills.</summary>
 /// <param name="Month">A month that has ended, such as 2026-12.</param>

@@ -49,10 +49,11 @@ public sealed record LocationSummaryAnswer(
 /// offered in that time.</param>
 /// <param name="HasStation">False if it was imported and has no charging station yet.</param>
 /// <param name="Keeps">How firmly it holds a reservation: LOCKED, PROMISED or NONE.</param>
+/// <param name="UptimeSince">Set after a restore: the uptime may lack earlier outages.</param>
 public sealed record EvseSummaryAnswer(
     string Id, string Location, string? Label, string[] Connectors, int MaxPowerW, string Status,
     Timestamp? Since, string Offer, Timestamp OfferUntil, int Reservations, int? UptimePermille,
-    bool HasStation, string Keeps);
+    bool HasStation, string Keeps, Timestamp? UptimeSince = null);
 
 /// <summary>One EVSE with its charging station and history.</summary>
 /// <param name="Evse">Its live status.</param>
@@ -143,10 +144,11 @@ public sealed record RenewOffersAnswer(int Renewed, int Remaining);
 /// no reservation.</param>
 /// <param name="CountedSince">Set if this node has not counted all blocks, or has lost data: the
 /// totals may lack charges from before this time.</param>
+/// <param name="UptimeSince">Set after a restore: the uptime may lack earlier outages.</param>
 public sealed record OverviewAnswer(
     OverviewDayAnswer[] Days, int? UptimePermille, int Locations, EvseCountAnswer[] Statuses,
     int Reservations, int OffersExpiring, int OffersExpired, EvseProblemAnswer[] Problems,
-    int WithoutStation, Timestamp? CountedSince = null);
+    int WithoutStation, Timestamp? CountedSince = null, Timestamp? UptimeSince = null);
 
 /// <summary>One day in the time zone of the network's periods, or else in UTC.</summary>
 /// <param name="Day">Its date, as the start of that date in UTC.</param>

@@ -33,6 +33,10 @@ namespace Tomada.Api.Control;
 /// <param name="Owed">Its real payer and that payer's price. Absent in lists, without a payer, and
 /// once the ledger has its CDR.</param>
 /// <param name="Partner">The roaming partner that pays. `home` is then this company.</param>
+/// <param name="Actions">The decisions that it allows now: stop, bill, write-off or dismiss. Absent
+/// in lists.</param>
+/// <param name="CorrectedAmount">The list amount that staff have set.</param>
+/// <param name="NextPayer">The eMSP that is asked once the earlier payer is credited.</param>
 public sealed record CpoSessionAnswer(
     string Id,
     string State,
@@ -58,7 +62,10 @@ public sealed record CpoSessionAnswer(
     Money? TariffCost = null,
     string? Doubt = null,
     OwedAnswer? Owed = null,
-    string? Partner = null);
+    string? Partner = null,
+    string[]? Actions = null,
+    Money? CorrectedAmount = null,
+    string? NextPayer = null);
 
 /// <summary>What the real payer of a session is billed, under its plan.</summary>
 /// <param name="Payer">A member, a roaming partner, the ID of an own driver, or `ocpi:NAME` for the
@@ -137,9 +144,12 @@ public sealed record BillPreviewAnswer(Money Cost, Money Amount, OwedAnswer? Owe
 /// <param name="Card">The ID of the card that was used. Its eMSP becomes the payer.</param>
 /// <param name="Owed">What the payer is billed under its plan. It excludes `amount`, `payer` and
 /// `card`.</param>
+/// <param name="CardNumber">The number of one of this company's cards, in place of `card`.</param>
+/// <param name="ResetAmount">If true, the amount of an earlier correction is not kept.</param>
 public sealed record BillSessionRequest(
     long? EnergyWh = null, Timestamp? End = null, string? Note = null, Timestamp? Start = null,
-    Money? Amount = null, string? Payer = null, string? Card = null, Money? Owed = null);
+    Money? Amount = null, string? Payer = null, string? Card = null, Money? Owed = null,
+    long? CardNumber = null, bool? ResetAmount = null);
 
 /// <summary>A session that no voucher covers, which its CPO asks this company to accept.</summary>
 /// <param name="Id">The request's ID. It changes if the CPO changes any value.</param>
@@ -151,9 +161,11 @@ public sealed record BillSessionRequest(
 /// <param name="Driver">The driver's car or OCPI connection, if it is known.</param>
 /// <param name="Card">The number of the card, if the CPO named one.</param>
 /// <param name="Why">Why the CPO's node did not bill it. The CPO wrote this text.</param>
+/// <param name="DriverName">The driver's name, if staff entered one.</param>
+/// <param name="CardName">The card's label, or else its masked ID.</param>
 public sealed record SessionRequestAnswer(
     string Id, string Evse, Timestamp StartedAt, Timestamp EndedAt, long EnergyWh, Money Amount,
-    string? Driver, long? Card, string? Why);
+    string? Driver, long? Card, string? Why, string? DriverName = null, string? CardName = null);
 
 /// <summary>The sessions that wait for this company's acceptance.</summary>
 /// <param name="Items">The requests, the oldest first.</param>

@@ -53,8 +53,11 @@ public sealed record SessionRowAnswer(
     /// <summary>The driver's name, if staff entered one.</summary>
     public string? DriverName { get; init; }
 
-    /// <summary>The number of the card that started the session.</summary>
+    /// <summary>The number of the card that started the session, even if it was rejected.</summary>
     public long? Card { get; init; }
+
+    /// <summary>That card's label, or else its masked ID.</summary>
+    public string? CardName { get; init; }
 
     /// <summary>The roaming partner that pays. `emsp` is then this company, which authorized the
     /// session for it.</summary>
@@ -128,7 +131,7 @@ public sealed record SessionDetailAnswer(SessionRowAnswer Session, ReadingAnswer
     public BrokenLeg? Fee { get; init; }
 
     /// <summary>Why this company's node found that its no-show fee is not due: NO_EVIDENCE, OUTAGE,
-    /// UNUSABLE, MOVED, CAME, REPLACED or DELAYED. Null otherwise, and at the eMSP.</summary>
+    /// UNUSABLE, MOVED, CAME, REPLACED or DELAYED. The eMSP knows only DELAYED.</summary>
     public string? CreditReason { get; init; }
 
     /// <summary>The dispute, open or ended.</summary>

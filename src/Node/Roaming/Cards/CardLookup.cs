@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Api.Control;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
@@ -33,6 +34,9 @@ internal sealed class CardLookup(
         UNION SELECT outside_id FROM tokens WHERE outside_id BETWEEN ?1 AND ?2
         """,
         row => row.GetString(0), prefix, prefix + '~'));
+
+    public OwnCardAnswer? Describe(long number, bool showsId) =>
+        own.List(CardFilter.OfNumber(number), 0, 1, showsId).SingleOrDefault();
 
     public OwnCard? Resolve(CompanyId owner, string alias)
     {

@@ -1,3 +1,4 @@
+using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
@@ -81,4 +82,11 @@ internal interface ICards
 
     /// <summary>For an eMSP: finds its own card by the alias that a CPO was given.</summary>
     OwnCard? Resolve(CompanyId owner, string alias);
+
+    /// <summary>Finds an own card by its number. Returns null if it was removed.</summary>
+    OwnCardAnswer? Describe(long number, bool showsId) => null;
+
+    /// <summary>Returns an own card's label, or else its masked ID.</summary>
+    string? NameOf(long? number) =>
+        number is { } n && Describe(n, showsId: false) is { } card ? card.Label ?? card.Id : null;
 }

@@ -208,6 +208,10 @@ internal sealed record CardFilter(string Condition, object Value)
         "driver IN (SELECT value FROM json_each(?1))",
         $"[{string.Join(',', drivers.Select(each => $"\"{each}\""))}]");
 
+    /// <summary>Scans all cards for the result of <see cref="CardId.Mask"/>.</summary>
+    public static CardFilter OfMask(string mask) =>
+        new("'****' || substr(id, length(id) + 1 - min(4, length(id) / 4)) = upper(?1)", mask);
+
     /// <summary>Scans all labels, and ignores the case of ASCII letters.</summary>
     public static CardFilter OfLabelPart(string part) =>
         new("instr(lower(label), lower(?1)) > 0", part);

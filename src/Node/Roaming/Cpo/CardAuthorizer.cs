@@ -223,6 +223,11 @@ internal sealed class CardAuthorizer(
 
         if (result is { Voucher: null } && Reject(card, grant, startedAt, result) is { } rejected)
         {
+            if (card.Home == ledger.Self && startedAt is { } start)
+            {
+                await store.SaveRejectedAsync(grant, start);
+            }
+
             return rejected;
         }
 

@@ -59,11 +59,12 @@ internal sealed class CpoService
         Fees = new FeeJudge(database, ledger, wall, options, watches.Find);
         Delays = new LegDelays(database.Database, ledger, calls, Fees.TryCreditDelayAsync);
         Reservations = new ReservationKeeper(ledger, watches, _book.Holders, Delays.Find);
+        RequestWriter requests = new(ledger, _book, pricing, cards, checks);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers,
-            Fees);
+            Fees, requests);
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
-        Review = new(ledger, _book, pricing, cards, checks, _billing, options.FindOwed);
+        Review = new(ledger, _book, pricing, requests, _billing, options.FindOwed);
         calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));
         calls.Handle(
             RoamingCalls.Start,

@@ -222,6 +222,17 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     public Grant? FindGrant(Digest id) =>
         Read(Grants, Grant.Codec, "id = ?1", id.ToString()).FirstOrDefault();
 
+    /// <summary>Keeps the card of a start that was rejected, so that staff can bill its session.
+    /// The record has expired at the start, and so authorizes nothing.</summary>
+    public Task SaveRejectedAsync(Grant grant, Timestamp start) => SaveAsync(new Grant(
+        RejectionOf(grant.Offers[0].Evse, start), grant.Home, grant.Offers, grant.TimeZone, start,
+        RejectedAlias: grant.Alias));
+
+    /// <summary>Returns the authorization of a session, or else the rejection of its card.
+    /// </summary>
+    public Grant? FindGrant(CpoSession session) =>
+        session.Grant ?? FindGrant(RejectionOf(session.Report.Evse, session.Report.StartedAt));
+
     public CpoSession? Find(Digest id) =>
         Read(Sessions, Current, "id = ?1", id.ToString()).FirstOrDefault();
 
@@ -385,6 +396,9 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             store.Database.AfterSync(() => _unsaved.Forget(session.Id, progress));
         }
     }
+
+    private static Digest RejectionOf(EvseId evse, Timestamp start) => Digest.Tagged(
+        "tomada/v1/rejected-start", EvseId.Codec.Encode(evse), Timestamp.Codec.Encode(start));
 
     /// <summary>A later write may depend on an earlier one, as a session does on its tariff.
     /// </summary>

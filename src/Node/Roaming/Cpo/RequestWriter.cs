@@ -14,14 +14,12 @@ internal sealed class RequestWriter(
     private readonly EarlierReports _earlier = new(ledger);
 
     /// <summary>Returns the session as it waits for the eMSP, or why it cannot be asked.</summary>
-    /// <param name="stored">The session before the decision.</param>
     /// <param name="session">The session with the values of staff.</param>
     /// <param name="cause">Why the node has not billed it.</param>
     /// <param name="changes">They name the payer or the card.</param>
     /// <param name="isEnergyGiven">Whether staff named the energy.</param>
     public (CpoSession? Asking, Objection? Why) Write(
-        CpoSession stored, CpoSession session, string cause, BillChanges changes,
-        bool isEnergyGiven)
+        CpoSession session, string cause, BillChanges changes, bool isEnergyGiven)
     {
         LedgerState state = ledger.StateWith(session.LedgerId);
         DateTimeOffset startedAt = state.Clock.ToWall(session.Start).ToDateTimeOffset();
@@ -37,9 +35,12 @@ internal sealed class RequestWriter(
         // With the same ID, the ledger replaces an earlier CDR and never bills both.
         bool keepsId = own is not null
             && !(BillingPolicy.DeadlineOf(state, session) < state.DecidedTime(ledger.Now()));
-        if (!keepsId && (WhyCdrStays(state, session) ?? WhyOwnPayerStays(stored)) is { } owing)
+        if (!keepsId && session.Cdr is not null
+            && BillingPolicy.FindCdr(state, session).Cdr is null)
         {
-            return (null, owing);
+            return (null, new(
+                $"its CDR can no longer be revoked. Settle it with {session.Home} directly",
+                $"O CDR não pode mais ser estornado. Acerte diretamente com {session.Home}."));
         }
 
         EvseTerms? evse = pricing.FindEvse(state, session.Report.Evse, session.Start);
@@ -69,39 +70,43 @@ internal sealed class RequestWriter(
         return (session.Apply(new CpoEvent.PaymentRequested(request, overlap)), null);
     }
 
-    private static Objection? WhyCdrStays(LedgerState state, CpoSession session) =>
-        BillingPolicy.FindCdr(state, session) is var (cdr, isLive)
-        && (isLive || (cdr is null && session.Cdr is not null))
-            ? new(
-                $"{session.Home} has a CDR for it. Write it off first, and then bill it again",
-                $"{session.Home} tem um CDR desta sessão. Cancele a cobrança e depois fature-a de "
-                + "novo.")
-            : null;
-
-    /// <summary>An own driver or a guest has no CDR on the ledger. They owe what the last progress
-    /// states, and no progress follows once the session has another authorization.</summary>
-    private Objection? WhyOwnPayerStays(CpoSession stored)
+    /// <summary>
+    /// Returns what to store for a decision. If it asks another payer than the one who owes the
+    /// session, that is a write-off which carries the request, so that never both owe it.
+    /// </summary>
+    public CpoSession WriteOffFirst(CpoSession stored, CpoSession decided)
     {
-        if (stored.Voucher is not { } voucher || !stored.IsOffLedger(ledger.Self))
+        bool isLive = BillingPolicy.FindCdr(ledger.StateWith(stored.LedgerId), stored).IsLive;
+        return decided.Request is { } request && request.Authorization != stored.Grant?.Id
+            && (isLive || OwnPayerOwes(stored))
+                ? stored.Apply(new CpoEvent.StaffWroteOff(isLive, false)) with
+                {
+                    Decided = decided.Decided,
+                    Correction = decided.Correction,
+                }
+                : decided;
+    }
+
+    /// <summary>Starts the request that a completed write-off carries, or returns null.</summary>
+    public CpoSession? Resume(CpoSession session)
+    {
+        if (session is not { State: CpoState.WrittenOff, NextRequest: { } request }
+            || OwnPayerOwes(session))
         {
             return null;
         }
 
-        return stored switch
-        {
-            { Request: { } earlier } when earlier.Authorization != voucher.Id => null,
-            { IsEndSent: true } and ({ State: CpoState.WrittenOff } or { IsBillable: false }) =>
-                null,
-            { State: CpoState.WrittenOff } => new(
-                "its write-off is still being recorded. Try again in a moment",
-                "A baixa ainda está sendo registrada. Tente novamente em instantes."),
-            _ => new(
-                "one of your drivers or a guest would pay for it too. Write it off first, and "
-                + "then bill it again",
-                "Um motorista seu ou um cliente sem conta também pagaria a sessão. Cancele a "
-                + "cobrança e depois fature-a de novo."),
-        };
+        CpoSession billed = session.Apply(new CpoEvent.StaffBilled(request.Home == ledger.Self));
+        HoldCause? overlap = WhyOverlaps(ledger.StateWith(session.LedgerId), billed);
+        return billed.Apply(new CpoEvent.PaymentRequested(request, overlap));
     }
+
+    /// <summary>An own driver or a guest has no CDR on the ledger. They owe what the last progress
+    /// states, and no progress follows once the session has another authorization.</summary>
+    private bool OwnPayerOwes(CpoSession stored) =>
+        stored.Voucher is { } voucher && stored.IsOffLedger(ledger.Self)
+        && (stored.Request?.Authorization ?? voucher.Id) == voucher.Id
+        && !(stored.IsEndSent && stored is { State: CpoState.WrittenOff } or { IsBillable: false });
 
     /// <summary>A restore can lose an earlier request for this session, which had another ID. So
     /// the ledger's CDRs count too.</summary>

@@ -2,7 +2,6 @@ using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -23,6 +22,9 @@ internal sealed record BillChanges(
     Timestamp? Start = null, Money? Amount = null, CompanyId? Payer = null, string? Card = null,
     Money? Owed = null)
 {
+    /// <summary>Whether the amount of an earlier correction ends, even without a new one.</summary>
+    public bool ResetsAmount { get; init; }
+
     /// <inheritdoc cref="Correction.PayerMaximum"/>
     public Money? PayerMaximum { get; init; }
 
@@ -41,11 +43,9 @@ internal sealed record BillChanges(
 
 /// <summary>Carries out what staff decide about a session.</summary>
 internal sealed class SessionReview(
-    HandlerLedger ledger, SessionBook book, SessionPricing pricing, ICards cards,
-    VoucherChecks checks, SessionBilling billing, Func<CpoSession, OwedAnswer?> findOwnOwed)
+    HandlerLedger ledger, SessionBook book, SessionPricing pricing, RequestWriter requests,
+    SessionBilling billing, Func<CpoSession, OwedAnswer?> findOwnOwed)
 {
-    private readonly RequestWriter _requests = new(ledger, book, pricing, cards, checks);
-
     /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
     public Timestamp? DeadlineOf(CpoSession session) => session.IsOffLedger(ledger.Self)
         ? null
@@ -116,7 +116,11 @@ internal sealed class SessionReview(
     public Task<ReviewResult> BillAsync(
         Digest id, long? energyWh, Timestamp? end, string? note, BillChanges? changes = null,
         HoldCode? cause = null) =>
-        DecideAsync(id, note, cause, now => Preview(now, energyWh, end, changes, cause, note));
+        DecideAsync(id, note, cause, now =>
+        {
+            ReviewResult result = Preview(now, energyWh, end, changes, cause, note);
+            return result with { Session = requests.WriteOffFirst(now, result.Session) };
+        });
 
     /// <summary>Returns the result of <see cref="BillAsync"/>, and stores nothing.</summary>
     public ReviewResult Preview(
@@ -165,46 +169,67 @@ internal sealed class SessionReview(
 
     /// <summary>Gives up the money of a session. If it has a CDR, that is revoked.</summary>
     public Task<ReviewResult> WriteOffAsync(Digest id, string? note, HoldCode? cause = null) =>
-        DecideAsync(id, note, cause, session =>
-        {
-            LedgerState state = ledger.StateWith(session.LedgerId);
-            bool isLive = BillingPolicy.FindCdr(state, session).IsLive;
-            ReviewResult? rejected = WhyUnchangeable(session);
-            if (rejected is null && (isLive || session.State == CpoState.Billed))
-            {
-                rejected = WhyExpired(session) ?? WhyUnpaid(state, session);
-            }
-
-            CpoEvent decision = new CpoEvent.StaffWroteOff(isLive, billing.IsDuplicate(session));
-            return rejected ?? new(session.Apply(decision), null);
-        });
+        DecideAsync(id, note, cause, WriteOff);
 
     /// <summary>Takes a session off the review list, and leaves its CDR as it is.</summary>
     public Task<ReviewResult> DismissAsync(Digest id, string? note, HoldCode? cause = null) =>
-        DecideAsync(id, note, cause, session =>
-        {
-            if (!session.NeedsReview)
-            {
-                return new(session, "it does not need review", "A sessão não precisa de revisão.");
-            }
-
-            (Cdr? cdr, bool isLive) =
-                BillingPolicy.FindCdr(ledger.StateWith(session.LedgerId), session);
-            CpoSession dismissed = session.Apply(new CpoEvent.StaffDismissed(isLive ? cdr : null));
-            return dismissed.NeedsReview
-                ? new(
-                    session, "it is not billed yet. Bill it or write it off",
-                    "A sessão ainda não foi faturada. Fature-a ou dê baixa nela.")
-                : new(dismissed, null);
-        });
+        DecideAsync(id, note, cause, Dismiss);
 
     /// <summary>Stops a running session. The order is repeated until its station takes it.
     /// </summary>
     public Task<ReviewResult> StopAsync(Digest id, string? note, HoldCode? cause = null) =>
-        DecideAsync(id, note, cause, session =>
-            session is { State: CpoState.Charging, Report.Reason: null }
-                ? new(session with { Stop = SessionLifecycle.StoppedByStaff }, null)
-                : new(session, "it has already ended", "A sessão já terminou."));
+        DecideAsync(id, note, cause, Stop);
+
+    /// <summary>Lists the decisions that a session allows now, by the names of their routes.
+    /// </summary>
+    public string[] ListActions(CpoSession session)
+    {
+        bool isVoid = session is { State: CpoState.WrittenOff, NextRequest: null };
+        string?[] all =
+        [
+            Stop(session).Why is null ? "stop" : null,
+            session.AllowsDecision ? "bill" : null,
+            !isVoid && WriteOff(session).Why is null ? "write-off" : null,
+            Dismiss(session).Why is null ? "dismiss" : null,
+        ];
+        return [.. all.OfType<string>()];
+    }
+
+    private static ReviewResult Stop(CpoSession session) =>
+        session is { State: CpoState.Charging, Report.Reason: null }
+            ? new(session with { Stop = SessionLifecycle.StoppedByStaff }, null)
+            : new(session, "it has already ended", "A sessão já terminou.");
+
+    private ReviewResult WriteOff(CpoSession session)
+    {
+        LedgerState state = ledger.StateWith(session.LedgerId);
+        bool isLive = BillingPolicy.FindCdr(state, session).IsLive;
+        ReviewResult? rejected = WhyUnchangeable(session);
+        if (rejected is null && (isLive || session.State == CpoState.Billed))
+        {
+            rejected = WhyExpired(session) ?? WhyUnpaid(state, session);
+        }
+
+        return rejected ?? new(
+            session.Apply(new CpoEvent.StaffWroteOff(isLive, billing.IsDuplicate(session))), null);
+    }
+
+    private ReviewResult Dismiss(CpoSession session)
+    {
+        if (!session.NeedsReview)
+        {
+            return new(session, "it does not need review", "A sessão não precisa de revisão.");
+        }
+
+        (Cdr? cdr, bool isLive) =
+            BillingPolicy.FindCdr(ledger.StateWith(session.LedgerId), session);
+        CpoSession dismissed = session.Apply(new CpoEvent.StaffDismissed(isLive ? cdr : null));
+        return dismissed.NeedsReview
+            ? new(
+                session, "it is not billed yet. Bill it or write it off",
+                "A sessão ainda não foi faturada. Fature-a ou cancele a cobrança.")
+            : new(dismissed, null);
+    }
 
     private static ReviewResult? WhyUnchangeable(CpoSession session) => session switch
     {
@@ -266,6 +291,7 @@ internal sealed class SessionReview(
         bool hasValue = (energyWh, end, changes) != (null, null, new BillChanges());
         Correction? kept = CorrectionPolicy.FindKept(session, hasValue, hasNote);
         var (usualEnd, usualWh, _) = kept is null ? session.Last : session.Total;
+        kept = changes.ResetsAmount ? new(kept?.Start) : kept;
         CpoSession billed = session.Apply(new CpoEvent.StaffBilled(isOwn)) with
         {
             Decided = new(end ?? usualEnd, energyWh ?? usualWh),
@@ -303,8 +329,16 @@ internal sealed class SessionReview(
         if (changes is not { Payer: null, Card: null })
         {
             (CpoSession? asking, Objection? why) =
-                _requests.Write(session, billed, CauseOf(session), changes, energyWh is not null);
-            return why is null ? new(asking!, null) : Rejected(session, why);
+                requests.Write(billed, CauseOf(session), changes, energyWh is not null);
+            if (why is not null)
+            {
+                return Rejected(session, why);
+            }
+
+            bool revokes = requests.WriteOffFirst(session, asking!).State == CpoState.Revoking;
+            return revokes && WriteOff(session) is { Why: not null } stays
+                ? stays
+                : new(asking!, null);
         }
 
         billed = CorrectionPolicy.Price(billed, changes.Amount, pricing);

@@ -16,7 +16,7 @@ namespace Tomada.Node.Roaming.Cpo;
 internal sealed class SessionWorker(
     Digest id, HandlerLedger ledger, TimeProvider wall, SessionBook book, SessionPricing pricing,
     EmspCalls emsp, SessionBilling billing, BackendIntake backend, StationRouter stations,
-    StandingCovers covers, FeeJudge fees)
+    StandingCovers covers, FeeJudge fees, RequestWriter requests)
 {
     private static readonly Backoff s_retry = new(CpoLimits.RetryMin, CpoLimits.RetryMax);
 
@@ -37,9 +37,9 @@ internal sealed class SessionWorker(
         try
         {
             (CpoSession session, Task changed) = await book.WatchAsync(id);
-            if (billing.DoubtInvoice(session) is { } doubted)
+            if ((billing.DoubtInvoice(session) ?? requests.Resume(session)) is { } next)
             {
-                await book.UpdateAsync(id, now => ReferenceEquals(now, session) ? doubted : null);
+                await book.UpdateAsync(id, now => ReferenceEquals(now, session) ? next : null);
                 return Due.Now;
             }
 

@@ -20,7 +20,6 @@ internal sealed partial class EmspService : IAsyncDisposable
 {
     private readonly HandlerLedger _ledger;
     private readonly IPeerCalls _calls;
-    private readonly ICards _cards;
     private readonly EmspStore _store;
     private readonly DueLegs _dueLegs;
     private readonly VoucherIssuer _issuer;
@@ -43,7 +42,7 @@ internal sealed partial class EmspService : IAsyncDisposable
         SessionsConfig config, TimeProvider wall, ILogger logger, EmspOptions options)
     {
         (ICards cards, Func<bool> areCardsHeld) = (options.Cards, options.AreCardsHeld);
-        (_ledger, _calls, _cards, Config, Logger) = (ledger, calls, cards, config, logger);
+        (_ledger, _calls, Cards, Config, Logger) = (ledger, calls, cards, config, logger);
         _legSources = [options.FindLeg];
         _store = new EmspStore(
             dataDirectory, rows => rows.Prune(ledger.State().TimeLessOutages(ledger.Now())),
@@ -76,6 +75,8 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <summary>Raised when a session's new progress can be read.</summary>
     public event Action<DriverSession>? Progressed;
+
+    public ICards Cards { get; }
 
     public BackendSessions Backends { get; }
 
@@ -317,7 +318,7 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     public ValueTask DisposeAsync()
     {
-        _cards.Blocked -= OnBlocked;
+        Cards.Blocked -= OnBlocked;
         _store.Dispose();
         return ValueTask.CompletedTask;
     }

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sqlite;
@@ -107,6 +108,16 @@ internal sealed class BillRows(SqliteConnection connection)
     /// <summary>Lists the months that staff have closed, the oldest first.</summary>
     public List<string> ListExported() =>
         connection.Select("SELECT month FROM bill_exports ORDER BY month", row => row.GetString(0));
+
+    /// <summary>Lists the months with lines for drivers. It steps through the index.</summary>
+    public List<string> ListBilledMonths() => connection.Select(
+        """
+        WITH RECURSIVE months(n) AS (SELECT 0 UNION ALL SELECT (
+            SELECT min(period) FROM journal WHERE period > 0 AND period > n AND account = ?1)
+            FROM months WHERE n IS NOT NULL)
+        SELECT printf('%04d-%02d', n / 100, n % 100) FROM months WHERE n > 0
+        """,
+        row => row.GetString(0), (int)JournalAccount.Drivers);
 
     public int AddExported(string month, bool mayRepeat) => connection.Execute(
         "INSERT OR IGNORE INTO bill_exports VALUES (?1, ?2)", month, mayRepeat ? 1 : 0);

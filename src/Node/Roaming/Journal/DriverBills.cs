@@ -94,6 +94,7 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper)
         return new DriverBillsAnswer(
             $"{month}", BillMonth.ZoneOf(state), month.First < Current.First, IsClosed(month),
             [.. sums.Values], unpriced, MayRepeat(month),
-            Complete: month.First > Current.First || !keeper.Sources.MayLackSales(month));
+            Complete: month.First > Current.First || !keeper.Sources.MayLackSales(month),
+            _store.Read(rows => rows.ListBilledMonths().Except(rows.ListExported()).ToArray()));
     }
 }

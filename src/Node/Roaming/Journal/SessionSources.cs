@@ -69,18 +69,26 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
 
     public ChargeNames Name(CompanyCharge charge)
     {
-        if (charge.Leg is not { } leg || charge.Emsp != Self)
+        string? driver = null;
+        long? card = null;
+        if (charge.Leg is { } leg && charge.Emsp == Self)
         {
-            return NamePlace(charge);
+            DriverSession? session = FindSession(leg);
+            (driver, card) = (session?.Driver ?? CarOf(leg.Trip), session?.OwnCard);
+        }
+        else if (charge.Leg is null && Digest.TryParse(charge.Id, out Digest id)
+            && Cpo?.Find(id) is { } unpaid
+            && Cpo.FindGrant(unpaid) is { RejectedAlias: { } alias } grant && grant.Home == Self
+            && Emsp?.Cards.Resolve(Self, alias) is { IsOutside: false, Token: null } rejected)
+        {
+            (driver, card) = (rejected.Driver, rejected.Number);
         }
 
-        DriverSession? session = FindSession(leg);
-        string? driver = session?.Driver ?? CarOf(leg.Trip);
         return NamePlace(charge) with
         {
             Driver = driver,
             DriverName = driver is null ? null : NameOf(driver),
-            Card = session?.OwnCard,
+            Card = card,
         };
     }
 }

@@ -68,6 +68,7 @@ internal sealed class SessionDescriber(SessionSources sources)
         (_, AmountDue? sale, AmountDue? purchase) = ChargeAmounts.Of(charge, sources.Self);
         AmountDue? due = charge.Type == ChargeType.Penalty ? sale ?? purchase : sale;
         row = row with { Billed = due?.Total, PlanMissing = charge.IsPlanMissing };
+        row = row with { CardName = sources.Emsp?.Cards.NameOf(row.Card) };
         if (charge is not { Plan: { } plan, Retail: { Owed: var owed } price })
         {
             return row;

@@ -1,6 +1,7 @@
 using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
@@ -17,8 +18,10 @@ namespace Tomada.Node.Sessions;
 /// <param name="sources">The records.</param>
 /// <param name="chain">The blocks, which contain the meter readings of reserved sessions.</param>
 /// <param name="describe">Describes the CPO's record of a session.</param>
+/// <param name="delays">The delays that the company's own drivers have reported.</param>
 internal sealed class SessionDetails(
-    SessionSources sources, ChainStore? chain, Func<CpoSession, CpoSessionAnswer> describe)
+    SessionSources sources, ChainStore? chain, Func<CpoSession, CpoSessionAnswer> describe,
+    LegDelays? delays = null)
 {
     private readonly SessionDescriber _describer = new(sources);
 
@@ -158,15 +161,17 @@ internal sealed class SessionDetails(
         {
             MaxPowerW = evse?.Published.Connectors.Max(each => each.MaxPowerW),
             AutomaticReason = AutomaticReasonOf(detail.Dispute),
-            CreditReason =
-                detail.Fee is { } booked && sources.Cpo?.FindCreditReason(booked.Leg) is { } reason
-                    ? EnumNames.UpperSnake($"{reason}")
-                    : null,
+            CreditReason = detail.Fee is { } booked && FindReason(booked.Leg) is { } reason
+                ? EnumNames.UpperSnake($"{reason}")
+                : null,
             Disputable = DisputableCharges.List(
                 sources.History, sources.Self, detail.Cdr is { } cdr ? [cdr] : [],
                 detail.Fee is { } fee ? [fee] : []).Length > 0,
         };
     }
+
+    private CreditReason? FindReason(LegId leg) =>
+        delays?.IsLost(leg) == true ? CreditReason.Delayed : sources.Cpo?.FindCreditReason(leg);
 
     /// <summary>The state has the first and the last reading, and the blocks have the others.
     /// </summary>

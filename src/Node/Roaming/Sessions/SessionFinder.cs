@@ -28,16 +28,16 @@ internal sealed class SessionFinder(SessionSources sources, int max)
         // A line of the journal has the charge's ID between colons.
         text = Array.Find(text.Split(':'), each => each.Contains('/')) ?? text;
 
-        // A receipt prints its reference with an ellipsis.
-        string[] parts = text.Trim().TrimEnd('…', '.').ToLowerInvariant().Split('/');
-        string digits = parts[0];
+        // Receipts and pages shorten the digits with an ellipsis.
+        string[] parts = text.Trim().ToLowerInvariant().Split('/');
+        string digits = parts[0].TrimEnd('…', '.');
         if (digits.Length < SessionHistoryLimits.IdPrefixMin || !digits.All(char.IsAsciiHexDigit))
         {
             return [];
         }
 
         HistoryView history = sources.History;
-        string start = string.Join('/', parts.Take(2));
+        string end = parts is [_, { Length: > 0 } number, ..] ? $"/{number}" : "";
         IEnumerable<LegId> legs =
         [
             .. sources.Emsp?.FindLegs(digits, max) ?? [],
@@ -46,7 +46,7 @@ internal sealed class SessionFinder(SessionSources sources, int max)
                from leg in history.Trip(trip)?.Trip.Legs ?? []
                select new LegId(trip, leg.Number),
         ];
-        return legs.Distinct().Where(each => $"{each}".StartsWith(start, StringComparison.Ordinal))
+        return legs.Distinct().Where(each => $"{each}".EndsWith(end, StringComparison.Ordinal))
             .SelectMany(FindByLeg)
             .Concat(sources.Cpo?.FindByPrefix(digits).Select(_finder.Of) ?? []);
     }

@@ -53,15 +53,16 @@ internal sealed record SessionQuery(
         && (IsFees ? row.Kind is "NO_SHOW" or "PENALTY" : row.Kind != "PENALTY")
         && (Direction is null || Direction == DirectionOf(row, sources.Self))
         && (State is null || State == row.State)
-        && (Text is null || HasWords(row, Text, sources.History.State));
+        && (Text is null || HasWords(row, Text, sources));
 
-    private static bool HasWords(SessionRowAnswer row, string words, LedgerState state)
+    private static bool HasWords(SessionRowAnswer row, string words, SessionSources sources)
     {
+        LedgerState state = sources.History.State;
         string all = SearchText.Fold(string.Join(
             ' ', row.Id, row.Evse, row.Location, row.Label, row.Driver, row.DriverName,
             row.Card?.ToString(CultureInfo.InvariantCulture), row.Emsp, NameOf(row.Emsp),
-            NameOf(row.Cpo)));
-        return SearchText.Fold(words).Split(' ')
+            NameOf(row.Cpo), sources.Emsp?.Cards.NameOf(row.Card)));
+        return SearchText.Fold(words).Split(' ', '…')
             .All(word => all.Contains(word, StringComparison.Ordinal));
 
         string? NameOf(string? id) =>

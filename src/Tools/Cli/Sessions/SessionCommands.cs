@@ -38,8 +38,8 @@ internal static class SessionCommands
 
         The node prices the session under its tariff. If the session has a charge detail record
         (CDR), the node replaces it. If no voucher covers the session, add --card or --payer: the
-        eMSP's staff are then asked to accept it. If you give any value or a note, the other values
-        keep your earlier corrections.
+        eMSP's staff are then asked to accept it, and an earlier payer is credited first. If you
+        give any value or a note, the other values keep your earlier corrections.
 
         With --cause, each session is billed as 'tomada session list --review' proposes. The exit
         code is 1 if any of them is rejected.

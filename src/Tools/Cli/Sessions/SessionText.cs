@@ -110,6 +110,7 @@ internal static class SessionText
         Field(text, "State", session.State);
         Field(text, "EVSE", session.Evse + (session.Connector is { } n ? $", connector {n}" : ""));
         Field(text, "eMSP", PayerOf(session));
+        Field(text, "Next eMSP", session.NextPayer);
         Field(text, "Started", Display.Second(session.StartedAt));
         Field(text, isRunning ? "Last read" : "Ended", Display.Second(session.LastAt));
         Field(text, "Energy", $"{Kwh(session.EnergyWh)} kWh");

@@ -25,6 +25,8 @@ internal sealed class ControlNode : IAsyncDisposable
 
     public string DataDirectory => _node.Data;
 
+    public IServiceProvider Services => _node.Services;
+
     /// <summary>The name of the file in the latest response, if it had one.</summary>
     public string? FileName { get; private set; }
 

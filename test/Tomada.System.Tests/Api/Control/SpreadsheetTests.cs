@@ -1,10 +1,12 @@
 using System.Net;
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Roaming;
+using Tomada.Node.Storage;
 using Tomada.Ocpp;
 using Tomada.Primitives;
 
@@ -70,7 +72,9 @@ public sealed class SpreadsheetTests : IAsyncLifetime
         await RejectAsync(Stations + "B;1;CCS;60;Posto São João", 5, "Plug");
         await RejectAsync(Stations + "B;1;Type 2;3700;Posto São João", 5, "Power (kW)");
         await RejectAsync(Stations + "B;1;CCS2;60;Posto São João;;;-130", 5, "Latitude");
-        await RejectAsync(Stations + "B;1;CCS2;60;Praia", 5, "Address");
+        Assert.Equal(
+            ["5 Address", "5 City", "5 Latitude", "5 Longitude"],
+            await ProblemsAsync(Stations + "B;1;CCS2;60;Praia"));
         Assert.Equal("LOCATIONS 1+0, EVSES 2+0, STATIONS 2+0", await ChangesAsync(Stations));
 
         string[] access = (await ImportAsync(Stations))!.Split("\r\n")[1].Split(',');
@@ -259,7 +263,9 @@ public sealed class SpreadsheetTests : IAsyncLifetime
         Assert.Contains("CCS2", rows[2].Details[1]);
         Assert.Contains("Row 3:", await WarningAsync(File, "border"));
         Assert.Contains("Row 4:", await WarningAsync(File, "country"));
-        await RejectAsync(Columns + "A,A,Road,Salvador,12.97,-38.51,1,CCS2,60", 2, "Time zone");
+        await RejectAsync(Columns + "A,A,Road,Salvador,12.97,-38.51,1,CCS2,60", 2, "Latitude");
+        await RejectAsync(Columns + "A,A,Road,Natal,-5.79,-15.21,1,CCS2,60", 2, "Latitude");
+        await RejectAsync(Columns + "A,A,Road,Belém,-1.45,48.49,1,CCS2,60", 2, "Longitude");
         Assert.Contains(
             "Row 2:",
             await WarningAsync(Zoned + "A,A,Road,Salvador,0,0,CCS2,60,America/Bahia", "minus"));
@@ -364,7 +370,8 @@ public sealed class SpreadsheetTests : IAsyncLifetime
         SheetPreviewAnswer column = await PreviewAsync("Remark" + Columns[7..] + rows);
 
         Assert.Equal(["fast 0", "fast 1"], values.Problems.Select(each => each.Value));
-        Assert.Equal((2, 1), (values.ProblemCount, column.ProblemCount));
+        Assert.Equal((2, 3), (values.ProblemCount, column.ProblemCount));
+        Assert.Equal(["", "fast 0", "fast 1"], column.Problems.Select(each => each.Value));
         Assert.Contains("Add this column", column.Problems[0].Remedy);
     }
 
@@ -509,6 +516,76 @@ public sealed class SpreadsheetTests : IAsyncLifetime
 
         Assert.Empty((await PreviewAsync("Name,Notes\nAna,#N/A")).Problems);
     }
+
+    [Fact]
+    public async Task A_preview_lists_every_mistake_under_its_own_column()
+    {
+        const string File = """
+            Station,Location,Address,City,Lat,Lon,Connector,Plug,kW,Tariff,Current,Postcode
+            A,Mall,Road 1,,12.97,-38.51,1,CSS,sixty,cheap,,
+            A,,,,,,x,Type 2,,,AC5,
+            B,Mall,,,,,1,CCS,3O,,,
+            1.2E+11,Mall,,,,,1,Tesla 9,60,,,40020-000-111
+            C,Beach,Road 2,Natal,95,x,1,2x CCS2,many,cheap,,
+            """;
+        string[] stations =
+        [
+            "2 City", "2 Lat", "2 Plug", "2 Tariff", "2 kW", "3 Connector", "3 Current", "3 kW",
+            "4 kW", "5 Plug", "5 Postcode", "5 Station", "6 Lat", "6 Lon", "6 Tariff", "6 kW",
+        ];
+        Assert.Equal(stations, await ProblemsAsync(File));
+        await _node.CallAsync("POST /spreadsheets", File, 400);
+
+        Assert.Equal(
+            ["2 Blocked", "2 Card", "2 Driver ID", "2 Expires", "2 Plan", "3 Expires"],
+            await ProblemsAsync("""
+                Driver ID,Name,Plan,Card,Expires,Blocked
+                1.2E+11,Ana,Gold,1.23E+10,soon,maybe
+                1.2E+11,,,04A22B7A,never,no
+                """));
+    }
+
+    [Fact]
+    public async Task A_preview_of_drivers_names_each_match_that_is_not_exact()
+    {
+        const string Header = "Driver ID,Name,Card,Blocked\n";
+        await ImportAsync(Header + "c-1002,Ana,00123456,yes\n0042,Bia,04A22B7A,no");
+        const string File = Header + "C.1002,Ana,04A22B7B,no\n42,Bia,123456,no";
+
+        Assert.Equal(
+            "Row 2: 'C.1002' is read as c-1002 (Ana).", await WarningAsync(File, "is read as"));
+        Assert.StartsWith("Row 2:", await WarningAsync(File, "are blocked"));
+        Assert.StartsWith("Row 3:", await WarningAsync(File, "fewer than 8"));
+        Assert.StartsWith("Row 2:", await WarningAsync(Header + "42,Bia,,", "same one"));
+        Assert.StartsWith("Row 2:", await WarningAsync(Header + "x,Caio,123456,no", "same one"));
+        Assert.Equal("0042", Assert.Single((await SearchAsync("****7a")).Cards).Driver);
+    }
+
+    [Fact]
+    public async Task An_uptime_is_marked_if_a_restore_lies_in_its_range()
+    {
+        await ImportAsync(Stations);
+        Assert.Equal("False False False", await MarksAsync());
+        long atMs = DateTimeOffset.UtcNow.AddDays(-10).ToUnixTimeMilliseconds();
+
+        _node.Services.GetRequiredService<NodeStore>().Gaps.Add(new(atMs, atMs, true, true));
+
+        Assert.Equal("False True True", await MarksAsync());
+
+        async Task<string> MarksAsync() => string.Join(' ', await Task.WhenAll(
+            from route in (string[])["overview?days=7", "overview?days=30", "evses"]
+            select IsMarkedAsync(route)));
+
+        async Task<bool> IsMarkedAsync(string route) => $"{await _node.CallAsync($"GET /{route}")}"
+            .Contains("\"uptimeSince\":\"", StringComparison.Ordinal);
+    }
+
+    private async Task<string[]> ProblemsAsync(string file) =>
+    [
+        .. (await PreviewAsync(file)).Problems
+            .SelectMany(each => each.Lines!, (each, line) => $"{line} {each.Column}")
+            .Order(StringComparer.Ordinal),
+    ];
 
     private async Task<string> PlugsAsync(string file) =>
         string.Concat(Assert.Single((await PreviewAsync(file)).Rows).Details);

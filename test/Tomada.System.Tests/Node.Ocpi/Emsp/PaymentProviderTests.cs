@@ -113,18 +113,14 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Another_payer_needs_a_write_off_and_the_guest_then_owes_nothing()
+    public async Task Another_payer_takes_one_decision_and_the_guest_then_owes_nothing()
     {
         await HoldAsync();
         await Own.Control.AddCardAsync(new("0A11CE01"), Stop);
-        string bill = $"cpo-sessions/{Latest.Id}/bill";
-        const string Other = """{"energyWh":40,"card":"0A11CE01"}""";
-        Assert.Contains("Write it off first", await ControlAsync(bill, Other, 422));
         await DecideAsync(new(40));
         await Emsp.Cdrs.WaitForAsync(each => Cost(each).Total == 2.42m);
-        Assert.Contains("Write it off first", await ControlAsync(bill, Other, 422));
+        await ControlAsync($"cpo-sessions/{Latest.Id}/bill", """{"cardNumber":99}""", 400);
 
-        await DecideAsync(null);
         await DecideAsync(new(40, Card: "0A11CE01"));
 
         await Eventually.UntilAsync(() => Emsp.Cdrs.All().Sum(x => Cost(x).Total) == 0);

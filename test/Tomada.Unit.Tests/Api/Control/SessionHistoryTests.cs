@@ -81,7 +81,10 @@ public sealed class SessionHistoryTests : IDisposable
             SessionFinder finder = new(new SessionSources(history, self), max: 20);
             bool isParty = row.Emsp == self.Value || row.Cpo == self.Value;
             string[] texts =
-                [row.Id, row.Id[..8].ToUpperInvariant(), row.Id[..11], $"MEMBERS:{row.Id}:2"];
+            [
+                row.Id, row.Id[..8].ToUpperInvariant(), row.Id[..11], $"MEMBERS:{row.Id}:2",
+                $"{row.Id[..12]}…{row.Id[64..]}",
+            ];
             Assert.All(texts, text => Assert.Equal(
                 isParty, finder.Find(text, []).Exists(each => each.Id == row.Id)));
         }
