@@ -8,7 +8,10 @@
   import Shell from '../../shared/ui/Shell.svelte';
   import { t } from './frame.texts';
   import { isCandidate, mattersOf } from './matters';
+  import { ignoreSecondTap } from './parts/doubleTap';
   import ExplorerLink from './parts/ExplorerLink.svelte';
+  import { unsaved } from './parts/secrets';
+  import UnsavedSecrets from './parts/UnsavedSecrets.svelte';
   import { sections } from './sections';
   import { invitation, open, setupSecret } from './settings/signIn';
   import SignIn from './settings/SignIn.svelte';
@@ -45,6 +48,14 @@
     }
   }
 
+  /** The next user of this tab must not see the secrets. */
+  async function leave() {
+    if ($unsaved.length === 0 || confirm($t('secret.signOut'))) {
+      unsaved.set([]);
+      await signOut();
+    }
+  }
+
   /** Handles a sign-in link that is pasted into an open page. */
   function openLink() {
     if (/^#(code|invitation|setup)=/.test(location.hash) || ($invitation ?? $setupSecret) !== null) {
@@ -53,13 +64,13 @@
   }
 </script>
 
-<svelte:window onhashchange={openLink} />
+<svelte:window onhashchange={openLink} onclickcapture={ignoreSecondTap} />
 <svelte:document onvisibilitychange={refreshIfShown} />
 
 <Shell name={company} subtitle={$t('app')} {title} {nav} layout="side">
   {#snippet tools()}
     {#if $facts?.signIn.until}
-      <button type="button" class="button" onclick={signOut}>
+      <button type="button" class="button" onclick={leave}>
         <LogOut aria-hidden="true" />{$t('signOut')}
       </button>
     {/if}
@@ -71,6 +82,7 @@
       <button type="button" class="button" onclick={refresh}>{$t('retry')}</button>
     </p>
   {/if}
+  <UnsavedSecrets />
   {#if $setupSecret !== null}
     {#key $setupSecret}
       <Lazy script={loadNewCompany}>

@@ -1,5 +1,7 @@
 // The client of the control API. The compiler checks each path, body and result against its routes.
+import { get } from 'svelte/store';
 import { HttpError, request, type Fetch } from '../../shared/http';
+import { when } from '../../shared/reader';
 import type { Facts, SignIn } from './answers';
 import {
   prefix, urlOf, type Body, type Result, type Route, type TransactionKind, type Values,
@@ -24,7 +26,8 @@ export class Control {
   post<R extends Route<'post'>>(
     route: R, body: Body<R>, ...[values]: Values<R, 'post'>
   ): Promise<Result<R, 'post'>> {
-    return request(urlOf(route, values), { body, fetch: this.fetch, ...this.limit });
+    return request<Result<R, 'post'>>(urlOf(route, values), { body, fetch: this.fetch, ...this.limit })
+      .catch(withLocalTimes);
   }
 
   signOut(): Promise<unknown> {
@@ -67,6 +70,17 @@ export class Control {
       '/transactions', { kind: 'SetRules', body } as Body<'/transactions'>,
       { noAuditors: rules.auditors === undefined });
   }
+}
+
+/** The node writes times in UTC or in its own zone, because it does not know the user's. */
+function withLocalTimes(cause: unknown): never {
+  if (cause instanceof HttpError) {
+    cause.message = cause.message
+      .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (at) => get(when)(at, 'full'))
+      .replace(/(\d{4}-\d\d-\d\d) (\d\d:\d\d) \(UTC([+-]\d\d:\d\d)\)/g,
+        (_, day: string, time: string, offset: string) => get(when)(`${day}T${time}${offset}`, 'minute'));
+  }
+  throw cause;
 }
 
 function nullBeforeNetwork(cause: unknown): null {

@@ -2,7 +2,7 @@
 import { derived, get, writable } from 'svelte/store';
 import { ledgerNow, money, visible } from '../../shared/format';
 import { HttpError } from '../../shared/http';
-import { language, wallMs } from '../../shared/reader';
+import { language, wallMs, when } from '../../shared/reader';
 import type { Facts, Money, Role } from './answers';
 import { Control } from './control';
 import { currencyOf } from './start/currency';
@@ -61,6 +61,9 @@ export const named = derived(
 export const cash = derived(
   language, ($language) => (value: Money, signed = false) => money(value, $language, signed),
 );
+
+/** A time with its year, for lists that can reach far back. */
+export const dated = derived(when, ($when) => (at: string) => `${$when(at, 'day')}, ${$when(at, 'hour')}`);
 
 /** Ledger time in ms: deadlines are said against it. */
 export const ledgerMs = derived([facts, wallMs], ([$facts, $wallMs]) =>

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { time } from '../../shared/format';
 import type { HttpError } from '../../shared/http';
 import { Control } from '../src/control';
 import { urlOf } from '../src/routes';
@@ -14,6 +15,12 @@ test('a refusal says why in the words of the node', async () => {
   expect((await refusal(answering(403, '{"detail":"This needs the role money"}')))?.message)
     .toBe('This needs the role money');
   expect((await refusal(answering(502, '<html>')))?.message).toBe('HTTP 502');
+});
+
+test('a rejection has its times in the time zone of the user', async () => {
+  const detail = 'From 2027-01-08 14:20 (UTC-03:00) until 2027-01-08T18:00:00.000Z.';
+  expect((await refusal(answering(400, JSON.stringify({ detail }))))?.message).toBe(
+    `From ${time('2027-01-08T17:20Z', 'minute', 'en')} until ${time('2027-01-08T18:00Z', 'full', 'en')}.`);
 });
 
 test('a node that does not answer is told from one that refuses', async () => {

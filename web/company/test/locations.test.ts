@@ -6,7 +6,7 @@ import { duration, locationRows, passes, spansOf } from '../src/locations/status
 const evse = (location: string, status: string, uptimePermille: number | null = null): Evse => ({
   id: `${location}-1`, location, label: null, connectors: [], maxPowerW: 22_000, status,
   since: null, offer: 'OPEN', offerUntil: '', reservations: 0, uptimePermille, hasStation: true,
-  keeps: 'LOCKED',
+  uptimeSince: null, keeps: 'LOCKED',
 });
 const location = (id: string) =>
   ({ id, name: id, address: '', city: '', latitudeE6: 0, longitudeE6: 0, backend: null });

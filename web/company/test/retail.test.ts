@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { doneSteps, type Progress } from '../src/finance/steps';
+import { doneSteps, monthAfter, type Progress } from '../src/finance/steps';
 import { emptyRule, toDraft, toRule, withTax } from '../src/prices/rules';
 
 test('a price is typed with tax, stored without, and shown again as typed', () => {
@@ -21,12 +21,17 @@ test('opening and saving a rule never changes it, at any tax rate', () => {
 test('a step of the month end is done only when the node has shown that', () => {
   const done = (progress: Progress) =>
     Object.entries(doneSteps(progress)).filter(([, isDone]) => isDone).map(([step]) => step).join(' ');
-  const net = { amount: 1, currency: 'BRL' };
-  const bills = { exported: false, totals: [{ lines: 1, net, tax: net, total: net }] };
+  const bills = { month: '2026-12', exported: false, openMonths: ['2026-12'], unpriced: 0 };
   const unknown = { hasClosed: true, drafts: undefined, toPay: 0, unconfirmed: undefined, bills: undefined };
   expect(done({ ...unknown, hasClosed: false, unconfirmed: 0 })).toBe('');
   expect(done(unknown)).toBe('balances');
   expect(done({ ...unknown, drafts: 1, unconfirmed: 1, bills })).toBe('balances pay');
-  expect(done({ ...unknown, drafts: 0, unconfirmed: 0, bills: { ...bills, exported: true } }))
+  expect(done({ ...unknown, drafts: 0, unconfirmed: 0, bills: { ...bills, exported: true, openMonths: [] } }))
     .toBe('balances invoices pay bank payments drivers');
+  const isBilled = (changes: object) => doneSteps({ ...unknown, bills: { ...bills, ...changes } }).drivers;
+  expect(isBilled({ openMonths: ['2027-01'] })).toBe(false);
+  expect(isBilled({ exported: true, openMonths: ['2026-10'] })).toBe(false);
+  expect(isBilled({ exported: true, openMonths: [], unpriced: 1 })).toBe(false);
+  expect(isBilled({ exported: true, openMonths: ['2027-01'] })).toBe(true);
+  expect(monthAfter('2026-12')).toBe('2027-01');
 });

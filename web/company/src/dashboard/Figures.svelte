@@ -61,7 +61,9 @@
       label={$t('uptime')}
       icon={Gauge}
       value={percent(overview.uptimePermille, $language)}
-      detail={$t('uptime.detail')}
+      detail={overview.uptimeSince
+        ? $t('incomplete', { time: $when(overview.uptimeSince, 'minute') })
+        : $t('uptime.detail')}
       href="#/chargers?sort=uptime"
     />
   {/if}

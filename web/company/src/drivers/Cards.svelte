@@ -87,7 +87,7 @@
         {/if}
         <ul class="rows">
           {#each cards as each (each.number)}
-            {const name = $derived(visible(each.label ?? $t('card.number', { n: each.number })))}
+            {const name = $derived(visible(each.label ?? $t('card.number', { n: each.id })))}
             <li class="row spread">
               <span class="row">
                 {#if isSelectable}<SelectRow id={String(each.number)} {name} {chosen} />{/if}

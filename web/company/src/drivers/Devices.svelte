@@ -10,6 +10,8 @@
   import QrCode from '../../../shared/ui/QrCode.svelte';
   import Table from '../../../shared/ui/Table.svelte';
   import Action from '../parts/Action.svelte';
+  import Once from '../parts/Once.svelte';
+  import { keepSecret } from '../parts/secrets';
   import type { Schemas } from '../setup/api';
   import { control } from '../world';
   import { readMqttStations } from './api';
@@ -25,6 +27,7 @@
 
   async function enroll() {
     token = await control.post('/devices/tokens', form);
+    keepSecret('token', `${token.kind}/${token.id}`, token.secret);
     form.id = '';
     form.sameDriver = false;
     devices.refresh();
@@ -119,7 +122,9 @@
       <dt>{$t('device.user')}</dt>
       <dd><code>{token.kind}/{token.id}</code></dd>
       <dt>{$t('token')}</dt>
-      <dd><code>{token.secret}</code> <Copy value={token.secret} what={$t('token')} /></dd>
+      <dd>
+        <Once value={token.secret}><code>{token.secret}</code> <Copy value={token.secret} what={$t('token')} /></Once>
+      </dd>
     </dl>
   </Dialog>
 {/if}

@@ -37,7 +37,7 @@
 
   async function invite() {
     // The dialog has said whose history the link opens.
-    url = await createLink(id, true);
+    url = await createLink(id, found.data?.name ?? id, true);
     found.refresh();
   }
 

@@ -1,10 +1,11 @@
 <script lang="ts">
   import { visible } from '../../../shared/format';
   import { link } from '../../../shared/router';
+  import { isUnreachable } from '../../../shared/ui/errors';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import Form from '../setup/Form.svelte';
   import { control } from '../world';
-  import { createLink } from './api';
+  import { createLink, findDrivers } from './api';
   import CardFields from './CardFields.svelte';
   import { t } from './drivers.texts';
   import SignInLink from './SignInLink.svelte';
@@ -15,11 +16,21 @@
   let id = $state<string>();
   let url = $state<string>();
 
+  /** The drivers from before a request whose response was lost. It may have added one. */
+  let before: string[] | null = null;
+
   async function save() {
+    const namesakes = (await findDrivers({ text: name })).drivers.filter((each) => each.name === name.trim());
+    id ??= namesakes.find((each) => before?.includes(each.id) === false)?.id;
     const first = id === undefined && card.id.trim() !== ''
       ? { card: card.id, cardLabel: card.label } : {};
-    ({ id } = await control.post('/drivers', { name, id, ...first }));
-    url = await createLink(id);
+    try {
+      ({ id } = await control.post('/drivers', { name, id, ...first }));
+    } catch (cause) {
+      before = isUnreachable(cause) ? before ?? namesakes.map((each) => each.id) : null;
+      throw cause;
+    }
+    url = await createLink(id, name.trim());
   }
 </script>
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Copy from '../../../shared/ui/Copy.svelte';
   import QrCode from '../../../shared/ui/QrCode.svelte';
+  import Once from '../parts/Once.svelte';
   import { t } from './drivers.texts';
 
   const { url }: { url: string } = $props();
@@ -12,8 +13,10 @@
   <QrCode value={url} label={$t('link.qr')} />
   <div class="stack">
     <p>{$t('link.how')}</p>
-    <code class="soft small">{url}</code>
-    <div class="actions"><Copy value={url} what={$t('link')} labeled /></div>
+    <Once value={url}>
+      <code class="soft small">{url}</code>
+      <div class="actions"><Copy value={url} what={$t('link')} labeled /></div>
+    </Once>
   </div>
 </div>
 {#if isLocal}<p class="note">{$t('link.local')}</p>{/if}

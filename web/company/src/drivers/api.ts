@@ -1,4 +1,5 @@
 import type { Tone } from '../../../shared/ui/types';
+import { keepSecret } from '../parts/secrets';
 import { deviceIdOf, type Schemas } from '../setup/api';
 import { control } from '../world';
 
@@ -12,8 +13,11 @@ export const readPlans = async (signal: AbortSignal): Promise<Plan[]> =>
 export const findDrivers = (search: { text?: string; id?: string }) =>
   control.post('/drivers/search', search);
 
-export const createLink = async (id: string, sameDriver = false): Promise<string> =>
-  (await control.post('/drivers/links', { id, sameDriver })).text;
+export async function createLink(id: string, name: string, sameDriver = false): Promise<string> {
+  const { text } = await control.post('/drivers/links', { id, sameDriver });
+  keepSecret('link', name, text);
+  return text;
+}
 
 export const accessOf = ({ access }: Driver) => access as 'SIGNED_IN' | 'INVITED' | 'NONE';
 

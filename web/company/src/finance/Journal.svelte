@@ -9,10 +9,18 @@
   import { t } from './bills.texts';
   import MonthFile from './MonthFile.svelte';
   import MonthSelect from './MonthSelect.svelte';
+  import { monthAfter } from './steps';
 
   const accounts = ['drivers', 'partners', 'members', 'purchases', 'payments'] as const;
   const chosen = $derived($address.query.get('month') ?? undefined);
-  const journal = resource((signal) => control.get('/journal', signal, { month: chosen }));
+  // If last month had no lines, as for a new company, it opens on this one.
+  const journal = resource(async (signal) => {
+    const isChosen = chosen !== undefined;
+    const last = await control.get('/journal', signal, { month: chosen });
+    return isChosen || accounts.some((each) => last[each].length > 0)
+      ? last
+      : control.get('/journal', signal, { month: monthAfter(last.month) });
+  });
 </script>
 
 <Loaded from={journal}>

@@ -16,7 +16,7 @@
   import Journal from './Journal.svelte';
   import Payments from './Payments.svelte';
   import Periods from './Periods.svelte';
-  import { doneSteps } from './steps';
+  import { doneSteps, monthsToBill } from './steps';
   import { openRebates, openTasks } from './tasks';
 
   const { accounts, self, months }: { accounts: Accounts; self: string; months: number[] } = $props();
@@ -43,7 +43,7 @@
   const tasks = $derived<Record<string, number>>({
     ...openTasks(accounts.open, rebates, self),
     invoices: drafts,
-    drivers: bills.data?.totals.length && !bills.data.exported ? 1 : 0,
+    drivers: monthsToBill(bills.data).length,
   });
   const own = $derived(accounts.open.filter(({ payment }) => [payment.from, payment.to].includes(self)));
   const done = $derived(doneSteps({

@@ -16,6 +16,7 @@ export const t = texts({
     'This month is not closed, so its file is a draft. Staff with the Finance role can close it.',
     'Este mês não está fechado, então o arquivo é um rascunho. Quem tem a permissão Financeiro pode fechá-lo.',
   ],
+  otherMonths: ['Other months that are not exported:', 'Outros meses ainda não exportados:'],
   close: ['Close month', 'Fechar mês'],
   'close.bills': [
     'The drivers’ bills of {month} become final, and their file is downloaded for billing. Later charges and '

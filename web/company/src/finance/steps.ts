@@ -1,6 +1,8 @@
 // The progress of a month end.
 import type { components } from '../api-types';
 
+type Bills = Pick<components['schemas']['DriverBills'], 'month' | 'exported' | 'openMonths' | 'unpriced'>;
+
 export interface Progress {
   hasClosed: boolean;
   /** The invoices of all closed periods that are not issued; undefined until that is known. */
@@ -9,8 +11,17 @@ export interface Progress {
   toPay: number;
   /** Its unconfirmed payments in both directions; undefined until they are known. */
   unconfirmed: number | undefined;
-  bills: Pick<components['schemas']['DriverBills'], 'exported' | 'totals'> | undefined;
+  /** The drivers' bills of the month that ended last. */
+  bills: Bills | undefined;
 }
+
+/** Lists the months that have ended and still have lines to export, the oldest first. */
+export const monthsToBill = (last: Bills | undefined): string[] =>
+  last?.openMonths?.filter((each) => each <= last.month) ?? [];
+
+/** Returns the month after one, such as "2027-01" for "2026-12". */
+export const monthAfter = (month: string): string =>
+  new Date(Date.UTC(Number(month.slice(0, 4)), Number(month.slice(5)))).toISOString().slice(0, 7);
 
 /** Returns which steps are done. The node cannot know whether a statement is in your books. */
 export function doneSteps({ hasClosed, drafts, toPay, unconfirmed, bills }: Progress): Record<string, boolean> {
@@ -21,6 +32,8 @@ export function doneSteps({ hasClosed, drafts, toPay, unconfirmed, bills }: Prog
     pay: hasClosed && unconfirmed !== undefined && toPay === 0,
     bank: isSettled,
     payments: isSettled,
-    drivers: bills !== undefined && (bills.totals.length === 0 ? hasClosed : bills.exported),
+    // Without an export, this month's lines would be all that there is to bill.
+    drivers: bills?.unpriced === 0 && monthsToBill(bills).length === 0
+      && (bills.exported || (hasClosed && !bills.openMonths?.length)),
   };
 }

@@ -110,6 +110,9 @@
             label={$common('uptime')}
             icon={Gauge}
             value={percent(evse.uptimePermille, $language)}
+            detail={evse.uptimeSince
+              ? $common('uptime.incomplete', { time: $when(evse.uptimeSince, 'minute') })
+              : undefined}
           />
           <Stat
             label={$common('connectors')}

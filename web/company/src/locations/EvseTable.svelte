@@ -14,6 +14,7 @@
   import { statusText } from './status.texts';
   import StatusFilter from './StatusFilter.svelte';
   import { t } from './texts';
+  import UptimeNote from './UptimeNote.svelte';
 
   /** With `changed`, the rows can be selected for a change of service. */
   const { list, changed }: { list: EvseList; changed?: () => void } = $props();
@@ -36,6 +37,7 @@
   const selectAs = $derived(changed && $may('operate') ? (evse: Evse) => nameOf(evse) : undefined);
 </script>
 
+<UptimeNote evses={list.evses} />
 <Table label={$t('evses')} {rows} {columns} {searchText} idOf={(row) => row.id} sort="name" {selectAs}>
   {#snippet actions(evses)}
     {const isAtBackend = $derived(

@@ -15,6 +15,7 @@
   import { statusText } from './status.texts';
   import StatusFilter from './StatusFilter.svelte';
   import { t } from './texts';
+  import UptimeNote from './UptimeNote.svelte';
 
   const { list, changed }: { list: EvseList; changed: () => void } = $props();
 
@@ -36,6 +37,7 @@
 </script>
 
 <LocationMap {rows} />
+<UptimeNote evses={list.evses} />
 <Table label={$t('locations')} {rows} {columns} {searchText} idOf={(row) => row.id} sort="name" {selectAs}>
   {#snippet actions(chosen)}
     {const isAtBackend = $derived(chosen.every((row) => row.backend !== null))}

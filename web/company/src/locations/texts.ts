@@ -48,6 +48,10 @@ export const t = texts({
   ofAll: ['{n} of {all}', '{n} de {all}'],
   availableOf: ['{n} of {all} available', 'disponíveis: {n} de {all}'],
   uptime: ['Uptime, 30 days', 'Disponibilidade, 30 dias'],
+  'uptime.incomplete': [
+    'The uptime is incomplete. Outages before the restore of {time} may be missing.',
+    'A disponibilidade está incompleta. Podem faltar as falhas anteriores à restauração de {time}.',
+  ],
   connectors: ['Connectors', 'Conectores'],
   reservations: ['Reservations', 'Reservas'],
   'reservations.none': ['No upcoming reservations.', 'Nenhuma reserva futura.'],

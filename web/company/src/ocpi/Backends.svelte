@@ -11,6 +11,7 @@
   import Navigation from '../../../shared/ui/Navigation.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Facts } from '../answers';
+  import { forgetSecret, keepSecret } from '../parts/secrets';
   import { control, may } from '../world';
   import { connectionLink, refreshMs, type Handshake } from './api';
   import ConnectionList from './ConnectionList.svelte';
@@ -34,6 +35,7 @@
     const all = await control.get('/ocpi', signal);
     const { state } = all.connections.find((each) => each.name === shown?.connection.name) ?? {};
     if (issued === shown && state !== 'WAITING') {
+      forgetSecret(shown?.token);
       issued = null;
     }
     return { ...all, loadedFor };
@@ -42,6 +44,7 @@
   const count = $derived(ocpi.data?.connections.reduce((sum, each) => sum + each.problems, 0) ?? 0);
 
   function show(handshake: Handshake) {
+    keepSecret('tokenA', handshake.connection.name, handshake.token);
     issued = handshake.token === null ? null : handshake;
     go(connectionLink(handshake.connection.name));
     ocpi.refresh();

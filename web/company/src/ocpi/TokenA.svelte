@@ -2,6 +2,8 @@
   // What staff enter in a backend that starts the handshake.
   import { visible } from '../../../shared/format';
   import Copy from '../../../shared/ui/Copy.svelte';
+  import Once from '../parts/Once.svelte';
+  import { forgetSecret } from '../parts/secrets';
   import type { Handshake } from './api';
   import { t } from './forms.texts';
 
@@ -12,6 +14,11 @@
     ['token', handshake.token ?? ''],
     ['networkParty', handshake.connection.networkParty],
   ] as const);
+
+  function hide() {
+    forgetSecret(handshake.token);
+    close();
+  }
 </script>
 
 <section class="card stack" aria-labelledby="token-a">
@@ -20,10 +27,10 @@
   <dl class="facts">
     {#each values as [name, value] (name)}
       <dt>{$t(name)}</dt>
-      <dd><code>{visible(value)}</code> <Copy {value} what={$t(name)} /></dd>
+      <dd><Once {value}><code>{visible(value)}</code> <Copy {value} what={$t(name)} /></Once></dd>
     {/each}
   </dl>
-  <div><button type="button" class="button" onclick={close}>{$t('issued.hide')}</button></div>
+  <div><button type="button" class="button" onclick={hide}>{$t('issued.hide')}</button></div>
 </section>
 
 <style>

@@ -9,7 +9,7 @@
   import { t as driverText } from '../drivers/drivers.texts';
   import { sessionLink } from '../sessions/history';
   import { nameOf, type Schemas } from '../setup/api';
-  import { cash, control, named, when } from '../world';
+  import { cash, control, dated, named } from '../world';
   import { t } from './search.texts';
 
   const { facts }: { facts: Facts } = $props();
@@ -36,7 +36,7 @@
     drivers: drivers.map(({ id, name }) => ({ href: link(['drivers', id]), name: name ?? id, detail: id })),
     cards: cards.map(({ number, id, label, status }) => ({
       href: link(['cards', number]),
-      name: label ?? $driverText('card.number', { n: number }),
+      name: label ?? $driverText('card.number', { n: id }),
       detail: `${id} · ${$driverText(`status.${status as 'VALID' | 'BLOCKED' | 'EXPIRED'}`)}`,
     })),
     evses: evses.map(({ id, label, station, location }) => ({
@@ -46,7 +46,7 @@
     })),
     sessions: (sessions ?? []).map(({ id, startedAt, evse, location }) => ({
       href: sessionLink(id),
-      name: $when(startedAt, 'minute'),
+      name: $dated(startedAt),
       detail: `${id.slice(0, 8)} · ${location ?? nameOf(evse)}`,
     })),
     documents: (documents ?? []).map((each) => ({

@@ -7,10 +7,11 @@ export const t = texts({
     'Motorista, cartão, estação, sessão, fatura ou pagamento',
   ],
   hint: [
-    'Enter a name, address, label, ID, invoice number, reference or payment amount. The ID of a '
-      + 'card or contract must be complete, and needs the role Operations.',
+    'Enter a name, address, label, ID, invoice number, reference or payment amount. A card’s ID '
+      + 'can be masked, as in ****7A. A complete card or contract ID needs the role Operations.',
     'Informe nome, endereço, etiqueta, ID, número de fatura, referência ou valor de pagamento. O ID '
-      + 'de um cartão ou contrato deve estar completo e exige o acesso de Operação.',
+      + 'de um cartão pode estar mascarado, como ****7A. O ID completo de um cartão ou contrato exige o '
+      + 'acesso de Operação.',
   ],
   drivers: ['Drivers', 'Motoristas'],
   cards: ['Cards', 'Cartões'],

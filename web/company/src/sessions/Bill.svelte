@@ -1,21 +1,24 @@
 <script lang="ts">
   // Bills a session with the values that staff enter, or asks an eMSP to accept it.
+  import { untrack } from 'svelte';
   import { ownZone } from '../../../shared/format';
   import { parseAmount, parseDecimal } from '../finance/amounts';
   import Action from '../parts/Action.svelte';
-  import { cash, control, facts } from '../world';
+  import { cash, control, facts, named } from '../world';
   import BillPreview from './BillPreview.svelte';
-  import type { CpoSession } from './history';
+  import type { CpoSession, PayingCard, Row } from './history';
+  import OwnCard from './OwnCard.svelte';
   import { t } from './sessions.texts';
 
   interface Props {
     session: CpoSession;
+    row: Row;
     isHeld: boolean;
     done: () => void;
   }
-  const { session, isHeld, done }: Props = $props();
+  const { session, row, isHeld, done }: Props = $props();
 
-  const empty = { kwh: '', amount: '', payer: '', card: '', note: '' };
+  const empty = { kwh: '', amount: '', payer: '', card: '', note: '', keepsAmount: true };
   let form = $state({ ...empty });
   // Through these, a refresh with the same times keeps what was typed.
   const startedAt = $derived(session.startedAt);
@@ -23,9 +26,15 @@
   let start = $derived(localOf(startedAt));
   let end = $derived(localOf(lastAt));
 
+  // The company's own card that was rejected, such as a blocked one.
+  const rejected = $derived(session.cap === null ? row.card ?? null : null);
+  let own = $derived<PayingCard | null>(rejected === null ? null : untrack(() =>
+    ({ number: rejected, name: row.cardName ?? String(rejected), driver: row.driverName ?? null })));
+
   const currency = $derived(session.cost?.currency ?? 'BRL');
+  const isUnpaid = $derived(session.home === null || rejected !== null);
   const amount = $derived(form.amount === '' ? undefined : parseAmount(form.amount, currency));
-  const asks = $derived(form.payer.trim() !== '' || form.card.trim() !== '');
+  const asks = $derived(own !== null || form.payer.trim() !== '' || form.card.trim() !== '');
   // An eMSP that is asked can accept all the reported energy.
   const proposal = $derived(asks ? undefined : session.hold?.proposal);
   const usualWh = $derived(proposal?.energyWh ?? session.energyWh);
@@ -59,15 +68,15 @@
       end: newEnd ?? session.lastAt,
       amount: (isListAmount ? typed : null) ?? proposed,
       owed: isListAmount ? null : typed,
-      payer: form.payer.trim() || null,
-      card: form.card.trim() || null,
+      ...(own ? { cardNumber: own.number } : { payer: form.payer.trim() || null, card: form.card.trim() || null }),
+      resetAmount: !form.keepsAmount,
     };
   }
 
   async function bill() {
     const request = { ...readForm(), note: form.note || null };
     await control.post('/cpo-sessions/{id}/bill', request, { id: session.id });
-    form = { ...empty };
+    [form, own] = [{ ...empty }, null];
     done();
   }
 </script>
@@ -103,24 +112,39 @@
       <input inputmode="decimal" aria-invalid={amount === null} bind:value={form.amount} />
     </label>
   </div>
+  {#if session.correctedAmount && form.amount === ''}
+    <label>
+      <input type="checkbox" bind:checked={form.keepsAmount} />
+      {$t('bill.keep', { amount: $cash(session.correctedAmount) })}
+    </label>
+  {/if}
   <p class="soft small">
     {$t('bill.tax')}
     {#if session.cap && session.home !== $facts?.network.self}{$t('bill.cap', { amount: $cash(session.cap) })}{/if}
   </p>
-  <details open={session.home === null}>
+  <details open={isUnpaid}>
     <summary>{$t('ask')}</summary>
     <p class="soft small">{$t('ask.means')}</p>
-    <div class="pairs">
-      <label class="field"><span>{$t('ask.card')}</span><input bind:value={form.card} /></label>
-      <label class="field">
-        <span>{$t('ask.payer')}</span><input placeholder={session.home} bind:value={form.payer} />
-      </label>
+    <div class="stack">
+      <OwnCard bind:chosen={own} />
+      {#if !own}
+        <div class="pairs">
+          <label class="field"><span>{$t('ask.card')}</span><input bind:value={form.card} /></label>
+          <label class="field">
+            <span>{$t('ask.payer')}</span>
+            <select bind:value={form.payer}>
+              <option value="">—</option>
+              {#each Object.keys($facts?.network.names ?? {}) as id (id)}<option value={id}>{$named(id)}</option>{/each}
+            </select>
+          </label>
+        </div>
+      {/if}
     </div>
   </details>
   <label class="field">
     <span>{$t('note.label')}</span><input bind:value={form.note} maxlength="500" />
   </label>
-  {#if ready}<BillPreview id={session.id} request={readForm()} />{/if}
+  {#if ready}<BillPreview id={session.id} {row} request={readForm()} />{/if}
 </Action>
 
 <style>

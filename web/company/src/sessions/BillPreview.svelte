@@ -5,9 +5,13 @@
   import { errorText } from '../../../shared/ui/errors';
   import type { Body } from '../routes';
   import { cash, control, named } from '../world';
+  import type { Row } from './history';
   import { t } from './review.texts';
 
-  const { id, request }: { id: string; request: Body<'/cpo-sessions/{id}/preview'> } = $props();
+  const { id, row, request }: { id: string; row: Row; request: Body<'/cpo-sessions/{id}/preview'> } = $props();
+
+  const nameOf = $derived((payer: string) =>
+    (payer === row.driver ? visible(row.driverName ?? payer.replace(/^ocpi:/, '')) : $named(payer)));
 
   const typingMs = 300;
   const key = $derived(JSON.stringify(request));
@@ -29,7 +33,7 @@
     <strong>{$t('preview', { amount: $cash(amount) })}</strong><br />
     {#if owed}
       {$t(owed.plan ? 'preview.plan' : 'preview.payer', {
-        payer: visible($named(owed.payer)), plan: visible(owed.plan ?? ''),
+        payer: nameOf(owed.payer), plan: visible(owed.plan ?? ''),
       })}
     {:else}
       {$t('preview.list')}

@@ -23,15 +23,15 @@
   <a href={connectionLink(backend)}>{$managed(kind, { name: visible(backend) })}</a>
 {:else if row.driver}
   <a href={link(['drivers', row.driver])}>{visible(row.driverName ?? row.driver)}</a>
-{:else if row.emsp === null}
+{:else if row.emsp === null && typeof row.card !== 'number'}
   {$t('driver.none')}
-{:else if row.emsp !== $facts?.signIn.company}
+{:else if row.emsp !== null && row.emsp !== $facts?.signIn.company}
   {$t('driver.of', { company: $named(row.emsp) })}
 {:else if typeof row.card !== 'number'}
   {$t('driver.unknown')}
 {/if}
 {#if typeof row.card === 'number'}
-  <span class="soft small">{$t('driver.card', { number: row.card })}</span>
+  <span class="soft small">{$t('driver.card', { number: visible(row.cardName ?? String(row.card)) })}</span>
 {/if}
 
 <style>

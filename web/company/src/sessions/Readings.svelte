@@ -28,7 +28,7 @@
 </script>
 
 <section class="card" aria-labelledby="readings">
-  <h2 id="readings">{$t('readings')}</h2>
+  <h2 id="readings">{$t(hasMeter ? 'readings' : 'readings.course')}</h2>
   <div class="stack">
     {#if readings.length > 2}
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label={$t('curve')}>
@@ -61,6 +61,7 @@
     {/if}
     <p class="soft small">
       {$t(detail.session.kind === 'RESERVED' ? 'readings.station' : 'readings.operator')}
+      {#if !hasMeter}{$t('readings.derived')}{/if}
       {#if detail.readingsMissing}{$t('readings.missing')}{/if}
       {#if detail.signedStatus}{$label(`signed.${detail.signedStatus}`)}{/if}
     </p>

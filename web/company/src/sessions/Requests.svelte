@@ -31,8 +31,8 @@
             <div class="soft">
               {span(request.startedAt, request.endedAt, $language)}
               · {exactEnergy(request.energyWh, $language)}
-              · {request.driver === null ? $t('requests.noDriver') : visible(request.driver)}
-              {#if request.card !== null}· {$t('requests.card', { number: request.card })}{/if}
+              · {request.driver === null ? $t('requests.noDriver') : visible(request.driverName ?? request.driver)}
+              {#if request.cardName}· {$t('driver.card', { number: visible(request.cardName) })}{/if}
             </div>
             {#if request.why}
               <div class="soft small">
@@ -76,7 +76,7 @@
             <div class="soft">
               {span(session.startedAt, session.endedAt, $language)}
               · {exactEnergy(session.energyWh, $language)}
-              · {session.driver === null ? $t('requests.noDriver') : visible(session.driver)}
+              · {session.driver === null ? $t('requests.noDriver') : visible(session.driverName ?? session.driver)}
             </div>
           </div>
           <Action

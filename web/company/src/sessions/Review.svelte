@@ -2,24 +2,20 @@
   // What the operator can decide about a session at one of its charge points.
   import { visible } from '../../../shared/format';
   import Action from '../parts/Action.svelte';
-  import { cash, control, may, when } from '../world';
+  import { cash, control, dated, may, named } from '../world';
   import Bill from './Bill.svelte';
   import Causes from './Causes.svelte';
-  import type { CpoSession } from './history';
+  import type { CpoSession, Row } from './history';
   import { t } from './sessions.texts';
 
-  const { session, done }: { session: CpoSession; done: () => void } = $props();
+  const { session, row, done }: { session: CpoSession; row: Row; done: () => void } = $props();
 
   let note = $state('');
-  const isStopped = $derived(session.state === 'charging' && !!session.stopReason);
-  const isHeld = $derived(
-    session.state === 'held' || isStopped
-    || (['charging', 'reporting'].includes(session.state) && !!session.review));
-  const deadline = $derived(session.hold?.deadline ?? session.reportBy);
-  const isChangeable = $derived(isHeld || ['billed', 'recorded'].includes(session.state));
+  const allows = $derived((action: string) => session.actions?.includes(action) === true);
+  const isBilled = $derived(['billed', 'recorded'].includes(session.state));
   const isWrittenOff = $derived(session.state === 'written-off');
-  const hasActions = $derived(
-    (session.state === 'charging' && $may('operate')) || ((isChangeable || isWrittenOff) && $may('money')));
+  const deadline = $derived(session.hold?.deadline ?? session.reportBy);
+  const hasActions = $derived(session.actions?.some((each) => $may(each === 'stop' ? 'operate' : 'money')));
 
   async function decide(action: 'stop' | 'write-off' | 'dismiss') {
     await control.post(`/cpo-sessions/{id}/${action}`, { note: note || null }, { id: session.id });
@@ -32,7 +28,7 @@
   <label class="field"><span>{$t('note.label')}</span><input bind:value={note} maxlength="500" /></label>
 {/snippet}
 
-{#if session.review ?? session.note ?? session.doubt ?? session.tariffCost ?? hasActions}
+{#if session.review ?? session.note ?? session.doubt ?? session.tariffCost ?? session.nextPayer ?? hasActions}
   <section class="card stack" aria-label={$t('actions')}>
     {#if session.hold}
       <p class="note">
@@ -40,24 +36,22 @@
         <Causes causes={session.hold.causes} />
       </p>
     {/if}
-    {#if isHeld && deadline}
-      <p>{$t('review.deadline', { time: $when(deadline, 'minute') })}</p>
+    {#if allows('bill') && !isBilled && deadline}
+      <p>{$t('review.deadline', { time: $dated(deadline) })}</p>
     {/if}
     {#if session.tariffCost}<p>{$t('review.lowered', { amount: $cash(session.tariffCost) })}</p>{/if}
     {#if session.doubt && !session.hold}
       <p>{$t('review.doubt')} <span lang="en">{visible(session.doubt)}</span></p>
     {/if}
     {#if session.note}<p>{$t('note', { note: visible(session.note) })}</p>{/if}
-    {#if isWrittenOff}<p>{$t('writeOff.done')}</p>{/if}
+    {#if session.nextPayer}<p role="status">{$t('ask.pending', { company: $named(session.nextPayer) })}</p>
+    {:else if isWrittenOff}<p>{$t('writeOff.done')}</p>{/if}
     <div class="actions">
-      {#if session.state === 'charging'}
+      {#if allows('stop')}
         <Action label={$t('stop')} meaning={$t('stop.means')} needs="operate" act={() => decide('stop')} />
       {/if}
-      {#if isWrittenOff}
-        <Bill {session} isHeld {done} />
-      {/if}
-      {#if isChangeable}
-        <Bill {session} {isHeld} {done} />
+      {#if allows('bill')}<Bill {session} {row} isHeld={!isBilled} {done} />{/if}
+      {#if allows('write-off')}
         <Action
           label={$t('writeOff')}
           meaning={$t('writeOff.means')}
@@ -66,7 +60,7 @@
           act={() => decide('write-off')}>{@render noteField()}</Action
         >
       {/if}
-      {#if session.review && (!isHeld || session.cdr !== null)}
+      {#if allows('dismiss')}
         <Action
           label={$t('dismiss')}
           meaning={$t('dismiss.means')}

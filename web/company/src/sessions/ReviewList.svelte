@@ -9,7 +9,7 @@
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Table from '../../../shared/ui/Table.svelte';
   import { shortId } from '../locations/status';
-  import { cash, control, language, named, when } from '../world';
+  import { cash, control, dated, language, named } from '../world';
   import CauseGroups from './CauseGroups.svelte';
   import Causes from './Causes.svelte';
   import { deadlineMs, loadReviews, sessionLink, type CpoSession } from './history';
@@ -70,7 +70,7 @@
         {/snippet}
         {#snippet cell(row, key)}
           {#if key === 'start'}
-            <a href={sessionLink(row.id)}>{$when(row.startedAt, 'minute')}</a>
+            <a href={sessionLink(row.id)}>{$dated(row.startedAt)}</a>
             <small>{row.id.slice(0, 8)} · {visible(shortId(row.evse))}{row.home ? ` · ${$named(row.partner ?? row.home)}` : ''}</small>
           {:else if key === 'cause'}
             <Causes causes={row.hold?.causes ?? []} />
@@ -84,7 +84,7 @@
               </small>
             {/if}
           {:else}
-            {row.hold?.deadline ? $when(row.hold.deadline, 'minute') : '—'}
+            {row.hold?.deadline ? $dated(row.hold.deadline) : '—'}
           {/if}
         {/snippet}
       </Table>

@@ -16,7 +16,7 @@
   import { isGuest } from '../ocpi/model';
   import SheetChoice from '../parts/SheetChoice.svelte';
   import { sheetQuery } from '../parts/sheetForm';
-  import { cash, control, facts, language, ledgerMs, named, when } from '../world';
+  import { cash, control, dated, facts, language, ledgerMs, named } from '../world';
   import Driver from './Driver.svelte';
   import {
     boundsOf, directionOf, isEstimate, loadPages, monthName, pagesPerLoad, recentMonths, sessionLink,
@@ -163,6 +163,9 @@
           {#if !driver}<Stat label={$t('total.visitors')} value={sum(totals?.receivable)} {detail} />{/if}
         {/if}
       </div>
+      {#if !fees && !driver && !evse}
+        <p class="soft small">{$t('total.fees')}</p>
+      {/if}
       <Table
         label={$t(fees ? 'fees' : 'title')}
         {rows}
@@ -191,7 +194,7 @@
         {/snippet}
         {#snippet cell(row, key)}
           {#if key === 'start'}
-            <a href={sessionLink(row.id)}>{$when(row.startedAt, 'minute')}</a>
+            <a href={sessionLink(row.id)}>{$dated(row.startedAt)}</a>
           {:else if key === 'place'}
             {visible(place(row))}
             <small>{[row.label ? visible(row.label) : shortId(row.evse), $named(row.cpo)].join(' · ')}</small>

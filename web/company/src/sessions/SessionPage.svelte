@@ -1,7 +1,7 @@
 <script lang="ts">
   import { exactEnergy, power, visible } from '../../../shared/format';
   import { resource } from '../../../shared/resource.svelte';
-  import { link } from '../../../shared/router';
+  import { address, go, link } from '../../../shared/router';
   import Badge from '../../../shared/ui/Badge.svelte';
   import Copy from '../../../shared/ui/Copy.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
@@ -13,9 +13,9 @@
   import DisputePanel from '../finance/DisputePanel.svelte';
   import Action from '../parts/Action.svelte';
   import ExplorerLink from '../parts/ExplorerLink.svelte';
-  import { cash, control, during, language, named, when } from '../world';
+  import { cash, control, dated, during, language, named } from '../world';
   import Driver from './Driver.svelte';
-  import { asOwed, isEstimate, toneOf } from './history';
+  import { asOwed, isEstimate, sessionLink, toneOf } from './history';
   import PriceLines from './PriceLines.svelte';
   import Readings from './Readings.svelte';
   import Review from './Review.svelte';
@@ -34,11 +34,19 @@
   const mayAccept = $derived(detail.data?.cdr?.state === 'ACKNOWLEDGED'
     && detail.data.cdr.home === facts.signIn.company);
   const explorer = $derived(facts.signIn.explorer);
+
+  /** A decision can replace the CDR that the address names. The session's own ID always works. */
+  function follow(own: string) {
+    detail.refresh();
+    if (id !== own && $address.parts.slice(1).join('/') === id && row?.kind === 'AD_HOC') {
+      go(sessionLink(own), { replace: true });
+    }
+  }
 </script>
 
 <PageHeader
   title={row ? visible(row.location ?? row.evse) : $t('session')}
-  subtitle={row && `${$label(`kind.${row.kind}`)} · ${$when(row.startedAt, 'minute')}`}
+  subtitle={row && `${$label(`kind.${row.kind}`)} · ${$dated(row.startedAt)}`}
   back={{ href: '#/sessions', label: $t('title') }}
 >
   {#if owed && mayAccept}
@@ -88,7 +96,7 @@
       {/if}
     </div>
     {#if session.planMissing}<p class="note">{$t('planMissing.how')}</p>{/if}
-    {#if cpoSession}<Review session={cpoSession} done={detail.refresh} />{/if}
+    {#if cpoSession}<Review session={cpoSession} row={session} done={() => follow(cpoSession.id)} />{/if}
     {#if dispute}<DisputePanel {dispute} detail={found} {facts} done={detail.refresh} />{/if}
 
     <div class="grid columns" style:--column="24rem">
@@ -108,6 +116,9 @@
               {#if found.creditReason}
                 <dt>{$t('notDue')}</dt>
                 <dd>{$label(`notDue.${found.creditReason}`)}</dd>
+              {:else if session.state === 'CREDITED' && session.kind === 'NO_SHOW' && session.cpo !== facts.signIn.company}
+                <dt>{$t('notDue')}</dt>
+                <dd>{$t('notDue.unknown')}</dd>
               {/if}
               <dt>{$t('debtor')}</dt>
               <dd>{$named(session.kind === 'PENALTY' ? fee.owner : fee.home)}</dd>

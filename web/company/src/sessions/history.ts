@@ -10,6 +10,9 @@ export type ReviewPage = components['schemas']['CpoSessionPage'];
 export type Page = components['schemas']['SessionHistory'];
 export type Totals = components['schemas']['SessionTotals'];
 
+/** One of the company's own cards, to which staff bill a session. */
+export interface PayingCard { number: number; name: string; driver: string | null }
+
 /** Who pays: the company's driver at its own EVSE, the company, or another company. */
 export type Direction = 'own' | 'out' | 'in';
 

@@ -46,6 +46,11 @@ export const t = texts({
   'total.visitors': ['Roaming revenue', 'Receita de roaming'],
   'total.in': ['Charged to other companies', 'Cobrado de outras empresas'],
   'total.out': ['Charged to you', 'Cobrado de você'],
+  'total.fees': [
+    'Unlike the dashboard’s revenue, these totals leave out penalties. Finance lists them.',
+    'Ao contrário da receita do painel, estes totais não incluem as multas. '
+    + 'Elas estão em Financeiro.',
+  ],
   'total.final': ['Without estimates', 'Sem as estimativas'],
 
   start: ['Start', 'Início'],
@@ -129,6 +134,10 @@ export const t = texts({
   ],
   'cause.NOT_USED': ['The driver did not arrive', 'O motorista não compareceu'],
   notDue: ['Why it is not due', 'Por que não é devida'],
+  'notDue.unknown': [
+    'The operator has credited the fee. Only its staff can see why',
+    'A operadora estornou a taxa. Só a equipe dela vê o motivo',
+  ],
   'notDue.NO_EVIDENCE': [
     'Your node has no record that the charge point worked during the reservation',
     'Seu nó não tem registro de que o ponto de recarga funcionava durante a reserva',
@@ -171,6 +180,11 @@ export const t = texts({
   'line.RESERVATION': ['Reservation fee', 'Taxa de reserva'],
   'line.RESERVATION_EXPIRES': ['No-show fee', 'Taxa de não comparecimento'],
   readings: ['Meter readings', 'Leituras do medidor'],
+  'readings.course': ['Energy over time', 'Energia ao longo do tempo'],
+  'readings.derived': [
+    'Not every row is a meter reading. Values at a pause or a change of price can be calculated.',
+    'Nem toda linha é uma leitura do medidor. Os valores em uma pausa ou mudança de preço podem ser calculados.',
+  ],
   curve: ['Energy delivered over time', 'Energia fornecida ao longo do tempo'],
   meter: ['Meter', 'Medidor'],
   power: ['Avg. power', 'Pot. média'],
@@ -251,15 +265,30 @@ export const t = texts({
     'The driver’s company authorized at most {amount}.',
     'A empresa do motorista autorizou no máximo {amount}.',
   ],
-  ask: ['Ask a company to accept it', 'Pedir que uma empresa aceite'],
-  'ask.means': [
-    'If no authorization covers the session, enter the card or the company. The session is billed '
-    + 'once that company’s staff accept it.',
-    'Se nenhuma autorização cobre a sessão, informe o cartão ou a empresa. A sessão é faturada '
-    + 'quando a equipe dessa empresa a aceitar.',
+  'bill.keep': [
+    'Keep the amount of the earlier correction ({amount} at the list price)',
+    'Manter o valor da correção anterior ({amount} no preço de tabela)',
   ],
+  ask: ['Choose who pays', 'Escolher quem paga'],
+  'ask.means': [
+    'An earlier payer is credited in full. Another company pays once its staff accept the session. If '
+    + 'they reject it, the session needs your review.',
+    'O pagador anterior recebe o estorno integral. Outra empresa paga quando a equipe dela aceitar a '
+    + 'sessão. Se ela recusar, a sessão precisará da sua revisão.',
+  ],
+  'ask.own': ['Your driver or card label', 'Seu motorista ou etiqueta do cartão'],
+  'ask.other': ['Change', 'Trocar'],
+  'ask.none': [
+    'No card matches. A driver needs a card to be billed.',
+    'Nenhum cartão encontrado. O motorista precisa ter um cartão para ser cobrado.',
+  ],
+  'ask.more': ['More records match. Add a word.', 'Há mais registros. Acrescente uma palavra.'],
   'ask.card': ['Card ID', 'ID do cartão'],
-  'ask.payer': ['Company ID', 'ID da empresa'],
+  'ask.payer': ['Company', 'Empresa'],
+  'ask.pending': [
+    'The earlier payer is being credited. The session then goes to {company}.',
+    'O estorno ao pagador anterior está em andamento. Depois, a sessão vai para {company}.',
+  ],
   'unreported.title': ['Sessions to settle directly', 'Sessões para acertar diretamente'],
   'unreported.intro': [
     'These sessions have no CDR, and you or their operator are no longer a member. If no CDR arrives, '
@@ -274,7 +303,6 @@ export const t = texts({
   ],
   'requests.title': ['Sessions to accept', 'Sessões para aceitar'],
   'requests.noDriver': ['Driver unknown', 'Motorista desconhecido'],
-  'requests.card': ['Card {number}', 'Cartão {number}'],
   'requests.accept': ['Accept session', 'Aceitar sessão'],
   'requests.accept.means': [
     'No authorization covers this session. You promise to pay {amount} to {company}.',
@@ -293,10 +321,10 @@ export const t = texts({
   ],
   writeOff: ['Write off', 'Cancelar cobrança'],
   'writeOff.means': [
-    'Nobody pays for this session. If it has a CDR, that is credited in full. To undo this or to '
-    + 'change the payer, bill the session again afterwards.',
-    'Ninguém paga por esta sessão. Se houver um CDR, ele é estornado integralmente. Para desfazer ou trocar '
-    + 'o pagador, fature a sessão de novo depois.',
+    'Nobody pays for this session. If it has a CDR, that is credited in full. To undo this, '
+    + 'bill the session again.',
+    'Ninguém paga por esta sessão. Se houver um CDR, ele é estornado integralmente. Para desfazer, '
+    + 'fature a sessão de novo.',
   ],
   'writeOff.done': [
     'Nobody pays for this session, unless you bill it again.',

@@ -6,6 +6,7 @@
   import Copy from '../../../shared/ui/Copy.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Action from '../parts/Action.svelte';
+  import { keepSecret } from '../parts/secrets';
   import { control } from '../world';
   import { t } from './notifications.texts';
 
@@ -19,6 +20,7 @@
 
   let hook = $state({ url: '', secret: createSecret() });
   let replacesSecret = $state(false);
+  let copied = '';
   let mail = $state(
     { host: '', port: 587, security: 'STARTTLS', from: '', to: '', username: '', password: '' });
 
@@ -43,6 +45,7 @@
 
   async function saveWebhook() {
     await control.post('/notifications/webhook', hasNewSecret ? hook : { url: hook.url });
+    keepSecret('webhook', '', hasNewSecret && hook.secret !== copied ? hook.secret : null);
     hook = { url: '', secret: createSecret() };
     replacesSecret = false;
     settings.refresh();
@@ -128,7 +131,9 @@
                 <input bind:value={hook.secret} required autocomplete="off" spellcheck="false" />
                 <small>{$t('secret.hint')}</small>
               </label>
-              <p><Copy value={hook.secret} what={$t('secret')} labeled /></p>
+              <p role="presentation" onclickcapture={() => (copied = hook.secret)}>
+                <Copy value={hook.secret} what={$t('secret')} labeled />
+              </p>
             {/if}
           </Action>
           {#if webhook}{@render actions('webhook')}{/if}

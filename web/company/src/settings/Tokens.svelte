@@ -2,6 +2,7 @@
   import { resource } from '../../../shared/resource.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Action from '../parts/Action.svelte';
+  import { keepSecret } from '../parts/secrets';
   import { control, when } from '../world';
   import { actorName } from './actors';
   import Grant from './Grant.svelte';
@@ -15,6 +16,7 @@
 
   async function create(name: string, roles: string[]) {
     const { secret } = await control.post('/tokens', { name, roles });
+    keepSecret('token', name, secret);
     created = { name, secret };
     tokens.refresh();
   }

@@ -2,6 +2,7 @@
   import { resource } from '../../../shared/resource.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Action from '../parts/Action.svelte';
+  import { keepSecret } from '../parts/secrets';
   import { control, when } from '../world';
   import { actorName } from './actors';
   import Grant from './Grant.svelte';
@@ -23,6 +24,7 @@
   async function invite(name: string, roles: string[], reset: boolean) {
     const { address } =
       await control.post('/staff/invitations', { name, roles, reset });
+    keepSecret('invitation', name, address);
     invited = { name, address };
     staff.refresh();
   }

@@ -28,7 +28,6 @@ export const t = texts({
     'Cadastre estações de recarga que usam a API MQTT do Tomada em vez de OCPP.',
   ],
   'tab.driver-app': ['Driver app', 'App do motorista'],
-  close: ['Close', 'Fechar'],
   thisText: ['this text', 'este texto'],
   expires: ['Expires {time}', 'Expira em {time}'],
   unconfirmed: ['Disabled by a restore', 'Desativado por uma restauração'],

@@ -4,6 +4,8 @@
   import { resource } from '../../../shared/resource.svelte';
   import Badge from '../../../shared/ui/Badge.svelte';
   import Copy from '../../../shared/ui/Copy.svelte';
+  import Once from '../parts/Once.svelte';
+  import { forgetSecret } from '../parts/secrets';
   import { control } from '../world';
   import type { Schemas } from './api';
   import { t } from './setup.texts';
@@ -15,11 +17,20 @@
   const chargers = resource(
     (signal) => control.get('/ocpp/chargers', signal, { charger: access.name }), periodMs);
   const charger = $derived(chargers.data?.find((each) => each.charger === access.name));
+  const password = $derived(access.password ?? '');
   const settings = $derived([
     [$t('access.url'), access.address],
     [$t('access.user'), access.name],
-    [$t('access.password'), access.password ?? ''],
   ] as const);
+
+  // A station that connects has the password. An older connection proves nothing.
+  let wasAway = false;
+  $effect(() => {
+    if (wasAway && charger?.isConnected) {
+      forgetSecret(password);
+    }
+    wasAway ||= charger?.isConnected === false;
+  });
 </script>
 
 <p>{$t('access.how')}</p>
@@ -28,6 +39,10 @@
     <dt>{name}</dt>
     <dd><code>{visible(value)}</code> <Copy {value} what={name} /></dd>
   {/each}
+  <dt>{$t('access.password')}</dt>
+  <dd>
+    <Once value={password}><code>{visible(password)}</code> <Copy value={password} what={$t('access.password')} /></Once>
+  </dd>
   <dt>{$t('access.protocol')}</dt>
   <dd>OCPP 1.6-J, OCPP 2.0.1</dd>
   <dt>{$t('access.status')}</dt>

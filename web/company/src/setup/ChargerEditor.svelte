@@ -9,6 +9,7 @@
   import type { PutEvse, PutLocation } from '../answers';
   import Action from '../parts/Action.svelte';
   import { maxBytes } from '../parts/maxBytes';
+  import { keepSecret } from '../parts/secrets';
   import { control } from '../world';
   import { deviceIdOf, nameOf, type Schemas } from './api';
   import { hasDuplicates, nextPoint, toEvses } from './chargePoints';
@@ -72,6 +73,7 @@
       evses: all.map(({ evse }, i) =>
           `${evse}=${form.points[i]?.numbers.replaceAll(' ', '') ?? ''}`),
     });
+    keepSecret('password', access.name, access.password);
     // The password is returned only once, so it is shown even if this step fails.
     await Promise.all((form.opens ? all : []).map(({ evse }) =>
       control.post('/evses/{name}/mode', { mode: 'RESERVABLE' }, { name: nameOf(evse) })))

@@ -3,8 +3,11 @@
   import { resource } from '../../../shared/resource.svelte';
   import { errorText } from '../../../shared/ui/errors';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import { t as frame } from '../frame.texts';
+  import Once from '../parts/Once.svelte';
+  import { keepSecret } from '../parts/secrets';
   import PriceNotes from '../tariffs/PriceNotes.svelte';
-  import { control, may } from '../world';
+  import { control, may, when } from '../world';
   import { nameOf, type Schemas } from './api';
   import CsvLink from './CsvLink.svelte';
   import Form from './Form.svelte';
@@ -93,20 +96,25 @@
 
   function started(stations: string | null) {
     access = stations ?? access;
+    // The last column is empty for a station that got no new password.
+    const hasPasswords = stations?.trim().split('\r\n').slice(1).some((row) => !row.endsWith(','));
+    keepSecret('passwords', $when(Date.now(), 'clock'), hasPasswords ? stations : null);
     follow(stations === null ? 'drivers' : 'locations');
   }
 </script>
 
 <PageHeader title={$t('title')} back={{ href: `#/${from}`, label: $t(from) }} />
-{#if run.data && run.data !== previous && run.data.state !== 'NONE' && (run.data.state !== 'DONE' || own)}
-  <ImportResult run={run.data} list={own ?? from} />
-{/if}
 {#if access !== null}
   <section class="card stack">
     <h2>{$sheetText('access')}</h2>
     <p>{$sheetText('access.how')}</p>
-    <p><CsvLink label={$sheetText('access.download')} name={$sheetText('file.access')} text={access} primary /></p>
+    <Once value={access}>
+      <p><CsvLink label={$sheetText('access.download')} name={$frame('secret.file')} text={access} primary /></p>
+    </Once>
   </section>
+{/if}
+{#if run.data && run.data !== previous && run.data.state !== 'NONE' && (run.data.state !== 'DONE' || own)}
+  <ImportResult run={run.data} list={own ?? from} />
 {/if}
 {#if run.error !== null}<p class="note" role="alert">{$errorText(run.error)}</p>{/if}
 {#if !isRunning}

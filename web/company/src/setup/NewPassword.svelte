@@ -2,6 +2,7 @@
   // A dialog that replaces the password of an OCPP charging station and shows the new one.
   import { visible } from '../../../shared/format';
   import Dialog from '../../../shared/ui/Dialog.svelte';
+  import { keepSecret } from '../parts/secrets';
   import { control } from '../world';
   import type { Schemas } from './api';
   import ChargerAccess from './ChargerAccess.svelte';
@@ -21,6 +22,7 @@
       newPassword: true,
       evses: charger.evses.map((evse) => `${evse}=${[...numbersOf(evse)].join()}`),
     });
+    keepSecret('password', access.name, access.password);
   }
 </script>
 

@@ -5,7 +5,6 @@ export const t = texts({
   'template.drivers': ['Template for drivers', 'Modelo de motoristas'],
   'file.stations': ['stations.csv', 'estacoes.csv'],
   'file.drivers': ['drivers.csv', 'motoristas.csv'],
-  'file.access': ['station-passwords.csv', 'senhas-das-estacoes.csv'],
   'csv.stations': [
     'Station,Connector,Plug,Power (kW),Tariff,Location,Address,City,Latitude,Longitude,Time zone,Label,EVSE,Password\r\n'
       + 'EXAMPLE-01,1,CCS2,60,{tariff},Example Mall,Rua Chile 10,Salvador,-12.9756,-38.5129,America/Bahia,,,\r\n'

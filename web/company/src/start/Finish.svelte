@@ -3,6 +3,8 @@
   import { onMount } from 'svelte';
   import { visible } from '../../../shared/format';
   import Copy from '../../../shared/ui/Copy.svelte';
+  import Once from '../parts/Once.svelte';
+  import { forgetSecret, keepSecret } from '../parts/secrets';
   import { signInWithLink } from '../settings/signIn';
   import { untilStarted, type Created } from './api';
   import { t } from './start.texts';
@@ -24,16 +26,16 @@
     hasStarted = true;
   }
 
-  function warn(event: BeforeUnloadEvent) {
-    if (!isSaved) {
-      event.preventDefault();
+  $effect(() => {
+    if (isSaved) {
+      forgetSecret(created.passphrase);
+    } else {
+      keepSecret('passphrase', '', created.passphrase);
     }
-  }
+  });
 
   onMount(() => void signIn());
 </script>
-
-<svelte:window onbeforeunload={warn} />
 
 <section class="card stack" aria-labelledby="backup">
   <h2 id="backup">{$t('backup.title')}</h2>
@@ -42,7 +44,11 @@
     <dt>{$t('field.backupDirectory')}</dt>
     <dd><code>{visible(created.backupDirectory)}</code></dd>
     <dt>{$t('field.passphrase')}</dt>
-    <dd><code>{created.passphrase}</code> <Copy value={created.passphrase} what={$t('field.passphrase')} /></dd>
+    <dd>
+      <Once value={created.passphrase} isConfirmedElsewhere>
+        <code>{created.passphrase}</code> <Copy value={created.passphrase} what={$t('field.passphrase')} />
+      </Once>
+    </dd>
   </dl>
   <label><input type="checkbox" bind:checked={isSaved} /> {$t('backup.saved')}</label>
 </section>

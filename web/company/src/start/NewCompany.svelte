@@ -10,6 +10,7 @@
   import { withChecked } from '../checked';
   import Admission from '../network/Admission.svelte';
   import Choice from '../ocpi/Choice.svelte';
+  import { keepSecret } from '../parts/secrets';
   import { createCompany, problemOf, problemText, readDefaults, type Created, type Problem } from './api';
   import { currencyOf } from './currency';
   import Finish from './Finish.svelte';
@@ -64,6 +65,7 @@
         acceptBreaks,
         skipUrlTest,
       });
+      keepSecret('passphrase', '', created.passphrase);
     } catch (cause) {
       await show(cause);
     }
