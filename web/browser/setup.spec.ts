@@ -488,6 +488,98 @@ newNetwork('Aratu')('staff import the templates, change a selection and search',
   await expect(button(page, 'Unblock')).toBeVisible();
 });
 
+newNetwork('Aratu')('staff lose no secret, repeat no action, and change a payer in one step', async ({
+  page, members: [company], complaints,
+}) => {
+  const main = page.getByRole('main');
+  const drivers: string[] = [];
+  await addLocation(page);
+  await addTariff(page);
+  await open(page, '#/');
+  await follow(page, 'Add charging station');
+  const charger = await addCharger(page);
+
+  await test.step('a lost response and a link that is left behind', async () => {
+    await open(page, '#/');
+    await follow(page, 'Add driver');
+    await page.getByLabel(/^Name/).fill('Ana');
+    await page.route('**/v1/drivers', async (route) => {
+      await route.fetch();
+      await route.abort();
+    }, { times: 1 });
+    await button(page, 'Add driver').click();
+    await expect(main.getByRole('alert')).toBeVisible();
+    expect(complaints.splice(0).filter((each) => !each.includes('ERR_FAILED'))).toEqual([]);
+    await button(page, 'Add driver').dblclick();
+    const link = await page.getByText(/\/drive#\/link\//).innerText();
+    expect(await ask(company, '/drivers/search', {})).toMatchObject({ drivers: [{ name: 'Ana' }] });
+
+    await page.goBack();
+    const left = page.getByRole('region', { name: 'Sign-in link for Ana' });
+    await expect(left).toContainText(link);
+    await expect(main).not.toContainText('Password of the station');
+    await glance(page, 'a secret that was left behind');
+    const asked = page.waitForEvent('dialog');
+    await page.evaluate(() => void setTimeout(() => location.reload()));
+    await (await asked).dismiss();
+    await button(page, 'I have saved it').click();
+    await expect(left).toBeHidden();
+  });
+
+  await test.step('the session of a blocked card', async () => {
+    for (const [name, card, cardLabel] of [['Bia', '04B1B2B3', '1001'], ['Caio', '04C1C2C3', '1002']]) {
+      drivers.push((await ask(company, '/drivers', { name, card, cardLabel }) as { id: string }).id);
+    }
+    await ask(company, '/cards/blocked', { numbers: [1] });
+    await charger.charge('04B1B2B3', 200);
+    await expect.poll(() => ask(company, '/cpo-sessions?review=true')).toMatchObject({ items: [{ state: 'held' }] });
+    await open(page, '#/sessions?show=review');
+    await page.getByRole('table', { name: 'Needs review' }).getByRole('link', { name: / 20\d\d, / }).click();
+    await expect(main).toContainText(/Bia\s+Card 1001/);
+    await button(page, 'Bill session').click();
+    await expect(page.getByText('Amount to bill: R$0.40')).toBeVisible();
+    await confirm(page, 'Bill session');
+    await expect(main.getByText('Completed')).toBeVisible();
+  });
+
+  await test.step('an earlier amount and another payer', async () => {
+    await button(page, 'Correct session').click();
+    await page.getByLabel(/^Amount .+ optional\)/).fill('0,10');
+    await expect(page.getByText('Payer: Bia.')).toBeVisible();
+    await confirm(page, 'Correct session');
+    await expect(main).toContainText('R$0.10');
+
+    await button(page, 'Correct session').click();
+    await page.getByLabel('Keep the amount of the earlier correction').uncheck();
+    await page.getByText('Choose who pays').click();
+    await page.getByLabel('Your driver or card label').fill('caio');
+    await page.getByRole('button', { name: 'Caio · Card 1002' }).click();
+    await expect(page.getByText('Amount to bill: R$0.40')).toBeVisible();
+    await glance(page, 'another payer');
+    await confirm(page, 'Correct session');
+    await expect(main).toContainText(/Caio\s+Card 1002/);
+    await expect.poll(async () => {
+      const { lines } = await ask(company, '/journal/lines') as
+        { lines: { driver: string; total: { amount: number } }[] };
+      return drivers.map((id) => lines.reduce((sum, each) => sum + (each.driver === id ? each.total.amount : 0), 0));
+    }).toEqual([0, 40]);
+    await glance(page, 'a corrected session');
+  });
+
+  await test.step('a double tap confirms nothing', async () => {
+    await button(page, 'Write off').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Write off' }).dispatchEvent('click', { detail: 2 });
+    await confirm(page, 'Cancel');
+    expect(await ask(company, '/cpo-sessions')).toMatchObject({ items: [{ state: 'recorded' }] });
+  });
+
+  await open(page, '#/finance/drivers');
+  await expect(main).toContainText('This month has not ended');
+  await expect(page.getByRole('link', { name: /Bill your drivers/ })).not.toContainText('Completed');
+  await glance(page, 'the drivers bills of a new company');
+  charger.close();
+});
+
 newNetwork('Aratu')('guests get a link to the payment provider, until the location is deleted', async ({
   page, members: [company],
 }) => {

@@ -19,7 +19,8 @@
   const bills = resource(async (signal) => {
     const isChosen = chosen !== undefined;
     const last = await control.get('/driver-bills', signal, { month: chosen });
-    const month = monthsToBill(last)[0] ?? (last.totals.length + last.unpriced > 0 ? last.month : monthAfter(last.month));
+    const isEmpty = last.totals.length === 0 && last.unpriced === 0;
+    const month = monthsToBill(last)[0] ?? (isEmpty ? monthAfter(last.month) : last.month);
     return isChosen || month === last.month ? last : control.get('/driver-bills', signal, { month });
   });
 

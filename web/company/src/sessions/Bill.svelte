@@ -4,7 +4,7 @@
   import { ownZone } from '../../../shared/format';
   import { parseAmount, parseDecimal } from '../finance/amounts';
   import Action from '../parts/Action.svelte';
-  import { cash, control, facts, named } from '../world';
+  import { cash, control, facts, language, named } from '../world';
   import BillPreview from './BillPreview.svelte';
   import type { CpoSession, PayingCard, Row } from './history';
   import OwnCard from './OwnCard.svelte';
@@ -27,9 +27,9 @@
   let end = $derived(localOf(lastAt));
 
   // The company's own card that was rejected, such as a blocked one.
-  const rejected = $derived(session.cap === null ? row.card ?? null : null);
+  const rejected = $derived(session.cap === null ? row.card : null);
   let own = $derived<PayingCard | null>(rejected === null ? null : untrack(() =>
-    ({ number: rejected, name: row.cardName ?? String(rejected), driver: row.driverName ?? null })));
+    ({ number: rejected, name: row.cardName ?? String(rejected), driver: row.driverName })));
 
   const currency = $derived(session.cost?.currency ?? 'BRL');
   const isUnpaid = $derived(session.home === null || rejected !== null);
@@ -102,7 +102,7 @@
       <span>{$t('bill.energy')}</span>
       <input
         inputmode="decimal"
-        placeholder={String(usualWh / 1000)}
+        placeholder={(usualWh / 1000).toLocaleString($language, { useGrouping: false })}
         aria-invalid={energyWh === null}
         bind:value={form.kwh}
       />

@@ -47,13 +47,13 @@
 {:else}
   <label class="field">
     <span>{$t('ask.own')}</span>
-    <!-- Enter would bill the session to its present payer. -->
+    <!-- Until a card is chosen, a typed name must not let the form bill the present payer. -->
     <input
       type="search"
       autocomplete="off"
       maxlength="200"
       bind:value={typed}
-      onkeydown={(event) => event.key === 'Enter' && event.preventDefault()}
+      {@attach (input) => input.setCustomValidity(typed.trim() === '' ? '' : $t('ask.choose'))}
     />
   </label>
   {#if found.error !== null}

@@ -33,6 +33,8 @@
     && row?.cpo === facts.signIn.company && ['ACCEPTED', 'SETTLED', 'CREDITED'].includes(row.state));
   const mayAccept = $derived(detail.data?.cdr?.state === 'ACKNOWLEDGED'
     && detail.data.cdr.home === facts.signIn.company);
+  const isWaived = $derived(row?.kind === 'NO_SHOW' && row.state === 'CREDITED' && row.cpo !== facts.signIn.company
+    && !detail.data?.dispute);
   const explorer = $derived(facts.signIn.explorer);
 
   /** A decision can replace the CDR that the address names. The session's own ID always works. */
@@ -116,7 +118,7 @@
               {#if found.creditReason}
                 <dt>{$t('notDue')}</dt>
                 <dd>{$label(`notDue.${found.creditReason}`)}</dd>
-              {:else if session.state === 'CREDITED' && session.kind === 'NO_SHOW' && session.cpo !== facts.signIn.company}
+              {:else if isWaived}
                 <dt>{$t('notDue')}</dt>
                 <dd>{$t('notDue.unknown')}</dd>
               {/if}

@@ -277,6 +277,7 @@ export const t = texts({
     + 'sessão. Se ela recusar, a sessão precisará da sua revisão.',
   ],
   'ask.own': ['Your driver or card label', 'Seu motorista ou etiqueta do cartão'],
+  'ask.choose': ['Choose a card from the list, or clear this field.', 'Escolha um cartão da lista ou limpe este campo.'],
   'ask.other': ['Change', 'Trocar'],
   'ask.none': [
     'No card matches. A driver needs a card to be billed.',

@@ -41,7 +41,9 @@
   {/each}
   <dt>{$t('access.password')}</dt>
   <dd>
-    <Once value={password}><code>{visible(password)}</code> <Copy value={password} what={$t('access.password')} /></Once>
+    <Once value={password}>
+      <code>{visible(password)}</code> <Copy value={password} what={$t('access.password')} />
+    </Once>
   </dd>
   <dt>{$t('access.protocol')}</dt>
   <dd>OCPP 1.6-J, OCPP 2.0.1</dd>
