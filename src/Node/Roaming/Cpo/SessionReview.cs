@@ -330,15 +330,7 @@ internal sealed class SessionReview(
         {
             (CpoSession? asking, Objection? why) =
                 requests.Write(billed, CauseOf(session), changes, energyWh is not null);
-            if (why is not null)
-            {
-                return Rejected(session, why);
-            }
-
-            bool revokes = requests.WriteOffFirst(session, asking!).State == CpoState.Revoking;
-            return revokes && WriteOff(session) is { Why: not null } stays
-                ? stays
-                : new(asking!, null);
+            return why is null ? Ask(session, asking!) : Rejected(session, why);
         }
 
         billed = CorrectionPolicy.Price(billed, changes.Amount, pricing);
@@ -346,6 +338,13 @@ internal sealed class SessionReview(
             ?? CorrectionPolicy.CheckPrice(billed, energyWh is not null, changes.Amount);
         return objection is null ? Report(state, session, billed) : Rejected(session, objection);
     }
+
+    /// <summary>Another payer can be asked only if the earlier one's CDR can be revoked.</summary>
+    private ReviewResult Ask(CpoSession session, CpoSession asking) =>
+        requests.WriteOffFirst(session, asking).State == CpoState.Revoking
+        && WriteOff(session) is { Why: not null } stays
+            ? stays
+            : new(asking, null);
 
     private (Money List, Money? Maximum, Objection? Why) FindListAmount(
         LedgerState state, CpoSession billed, Money owed)

@@ -63,21 +63,9 @@ internal sealed class SheetCards(
             ExpiresAt = expiresAt ?? stored.ExpiresAt,
             IsBlocked = isBlocked || stored.IsBlocked,
         };
-        if (driver is not null && known?.Driver is null && !wanted.IsBlocked
-            && own.List(CardFilter.OfDriver(driver), 0, int.MaxValue, false) is [_, ..] others
-            && others.TrueForAll(each => each.BlockedAt is not null))
+        if (driver is not null && known?.Driver is null && !wanted.IsBlocked)
         {
-            report.Warn(
-                cell.Line,
-                "All cards of this driver are blocked, but this new one works at once.",
-                "Todos os cartões deste motorista estão bloqueados, mas o novo já vai funcionar.");
-        }
-
-        if (CardColumns.HasShortYear(row[DriverColumns.Expires].Value))
-        {
-            report.Warn(
-                "Some dates end in two digits, which are read as a year from 2000 to 2099.",
-                "Algumas datas terminam em dois dígitos, lidos como um ano de 2000 a 2099.");
+            CheckBlockedDriver(cell, driver);
         }
 
         if (report.Count("CARDS", known is null, wanted != stored))
@@ -128,7 +116,31 @@ internal sealed class SheetCards(
         return Array.Find(possible, orders => orders.Length == 1) ?? both;
     }
 
-    private long? ReadExpiry(SheetCell cell) => cell.IsEmpty ? null : cell.Parse(
+    private void CheckBlockedDriver(SheetCell cell, string driver)
+    {
+        if (own.List(CardFilter.OfDriver(driver), 0, int.MaxValue, false) is [_, ..] others
+            && others.TrueForAll(each => each.BlockedAt is not null))
+        {
+            report.Warn(
+                cell.Line,
+                "All cards of this driver are blocked, but this new one works at once.",
+                "Todos os cartões deste motorista estão bloqueados, mas o novo já vai funcionar.");
+        }
+    }
+
+    private long? ReadExpiry(SheetCell cell)
+    {
+        if (CardColumns.HasShortYear(cell.Value))
+        {
+            report.Warn(
+                "Some dates end in two digits, which are read as a year from 2000 to 2099.",
+                "Algumas datas terminam em dois dígitos, lidos como um ano de 2000 a 2099.");
+        }
+
+        return cell.IsEmpty ? null : ParseExpiry(cell);
+    }
+
+    private long? ParseExpiry(SheetCell cell) => cell.Parse(
         text => _dateOrders.Select(order => CardColumns.ToIsoDate(text, order)).Distinct().ToArray()
             is [var date]
             ? CardDetails.ParseExpiry(date, zone)
