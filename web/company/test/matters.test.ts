@@ -10,6 +10,12 @@ describe('what needs somebody', () => {
     expect(mattersOf(calm)).toEqual([]);
   });
 
+  test.each(['devices', 'cards', 'staff'])('is the %s that a restore has suspended', (subject) => {
+    const health = [{ code: 'restore-unconfirmed', severity: 'critical', subject, message: '', since: past }];
+    expect(mattersOf({ ...calm, status: { ...calm.status, health } }))
+      .toMatchObject([{ text: `suspended.${subject}`, at: '#/settings/restore' }]);
+  });
+
   test('is an offline backend and its problems, once and in the language of the reader', () => {
     const failed = (code: string, subject: string) => (
       { code, severity: 'warning', subject, message: code, since: past });

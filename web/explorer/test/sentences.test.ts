@@ -127,7 +127,7 @@ test('A change of members names the company', () => {
   const keys = { member: { company: 'br-mar' } };
   const changed = (kind: string, body: unknown) =>
     sentenceOfRules([{ kind: 'MembersChanged', body: { concluded: { change: { kind, body } } } }], english);
-  expect(changed('Admit', { member: keys })).toContain('Maré Elétrica is now a member');
+  expect(changed('Admit', { member: keys })).toBe('Maré Elétrica is now a member.');
   expect(changed('Replace', { company: 'br-axe', successor: keys }))
     .toContain('Maré Elétrica has replaced Axé Recarga');
   expect(changed('ReplaceKeys', { keys })).toContain('Maré Elétrica has changed its keys');

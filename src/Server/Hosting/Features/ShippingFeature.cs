@@ -22,9 +22,10 @@ internal sealed class ShippingFeature(
     TimeProvider clock,
     ILogger<EventShipper> logger) : NodeFeature<EventShipper?>
 {
-    /// <summary>A little more than the lag that a restored node tolerates.</summary>
-    private static readonly TimeSpan s_markAfter = ShippingLimits.LagMax + TimeSpan.FromSeconds(2);
+    /// <summary>A node that was paused gets this much time to ship again.</summary>
+    private static readonly TimeSpan s_grace = 2 * ShippingLimits.Period;
 
+    private DateTimeOffset? _overdue;
     private DateTimeOffset? _marked;
 
     public override Task<EventShipper?> StartAsync(CancellationToken cancellationToken)
@@ -61,16 +62,27 @@ internal sealed class ShippingFeature(
     /// </summary>
     private async Task<Due> MarkAsync(DateTimeOffset shipped, CancellationToken stop)
     {
-        TimeSpan left = shipped + s_markAfter - clock.GetUtcNow();
+        TimeSpan left = shipped + ShippingLimits.LagMax - clock.GetUtcNow();
+        if (left > TimeSpan.Zero)
+        {
+            return Due.In(left < ShippingLimits.LagMax ? left : ShippingLimits.LagMax);
+        }
+
+        if (_overdue != shipped)
+        {
+            _overdue = shipped;
+            return Due.In(s_grace);
+        }
+
         (LedgerState state, LedgerClient ledger) = (loop.Desk.State, loop.Desk);
-        if (left <= TimeSpan.Zero && _marked != shipped && state.Edition.NamesPages
+        if (_marked != shipped && state.Edition.NamesPages
             && state.Members.Count > 1 && state.Members.ContainsKey(ledger.Self))
         {
             PublishPage same = new(state.Of(Tables.Pages).GetValueOrDefault(ledger.Self));
             _marked = (await ledger.SubmitAsync(same, stop)).IsApplied ? shipped : _marked;
         }
 
-        return Due.In(left > TimeSpan.Zero && left < s_markAfter ? left : s_markAfter);
+        return Due.In(ShippingLimits.LagMax);
     }
 
     /// <summary>A drill that is about to be stopped must not leave events beside the real ones.

@@ -92,7 +92,10 @@ public sealed class CopyAgeTests
         Assert.Equal(height, node.Ledger.State.Height);
 
         Directory.Move(target, target + ".away");
-        await network.AdvanceAsync(TimeSpan.FromSeconds(45));
+        for (int step = 0; step < 5; step++)
+        {
+            await network.AdvanceAsync(TimeSpan.FromSeconds(15));
+        }
 
         LedgerState state = node.Ledger.State;
         Assert.Equal(height + 1, state.Height);

@@ -69,7 +69,9 @@ export function sentenceOf(
 /** What the rules did by themselves. */
 export function sentenceOfRules(list: readonly Effect[], reader: Reader): string {
   const tell = new Telling(reader);
-  return `${[tell.say('byRules'), ...consequences(list, tell)].join('. ')}.`;
+  // A change of members takes effect when its block ends, and not at a deadline.
+  const opening = list.some(({ kind }) => kind === 'MembersChanged') ? [] : [tell.say('byRules')];
+  return `${[...opening, ...consequences(list, tell)].join('. ') || tell.say('byRules')}.`;
 }
 
 /** The same without the opening sentence, unless there is no other. */

@@ -85,7 +85,8 @@ export class Telling {
   /** Rewrites the times and IDs in one of the node's messages for this reader. */
   message(text: string): string {
     const { language, zone } = this.reader;
-    return visible(text).replace(rawValue, (id, from?: string, until?: string, hash?: string) => {
+    // The pages call a leg a stop.
+    return visible(text).replace(/\bLeg\b/g, 'Stop').replace(/\bleg(s?)\b/g, 'stop$1').replace(rawValue, (id, from?: string, until?: string, hash?: string) => {
       if (from !== undefined) {
         return until === undefined ? time(from, 'full', language, zone) : span(from, until, language, zone);
       }
