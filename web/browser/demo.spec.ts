@@ -39,7 +39,7 @@ const claims: Record<string, RegExp[]> = {
     /rejected because the time is already reserved/, /Stop 1 .+ Released.+Stop 2 .+ Released.+Stop 3 .+ Released/,
   ],
   'A canceled stop goes to the waiting list': [/the trip is on the waiting list.+The trip is confirmed/],
-  'A broken charger is replaced': [/Not honored.+Replaced by the trip.+Penalty/],
+  'A broken charger is replaced': [/Not honored.+because the charge point is out of order.+Replaced by the trip.+Penalty/],
   'Alice’s sessions are on the blockchain': [/(Session Completed.+?kWh.+){3}/],
   'Bruno charges without a reservation': [/company Baobá Recarga Operator Caju Mobilidade.+Ad hoc session/],
   'Each bill is within its reserved price': [/(Maximum cost R\$.+?CDR R\$.+){3}/],

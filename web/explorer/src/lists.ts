@@ -36,6 +36,7 @@ export const keys = {
   tariffs: 'tariffs',
   bill: (id: string) => `bill ${id}`,
   dispute: (id: string) => `dispute ${id}`,
+  fault: (leg: string) => `fault ${leg}`,
   genesis: 'genesis',
   governance: 'governance',
   latestCdrs: 'latest cdrs',

@@ -3,6 +3,7 @@ import { isOwnedId } from '../../shared/map/locationQuery';
 import { ApiError, type Api, type Page } from './api';
 import { isDigest, short, time } from '../../shared/format';
 import { link } from '../../shared/router';
+import { evseLabel } from '../../shared/station';
 import { fold } from '../../shared/table';
 import type { Key } from './i18n/translate';
 import { Limits } from './limits';
@@ -141,10 +142,12 @@ async function bySession(start: string, numbers: string, node: Node): Promise<Hi
 
 /** Ids and digests by their start: only the newest are looked through. */
 async function byStart(start: string, node: Node): Promise<Hit[]> {
-  const [trips, transactions, cdrs, blocks] = await Promise.all([
+  const [network, trips, transactions, cdrs, blocks] = await Promise.all([
+    node.network(),
     newest((query) => node.trips(query), ({ id }) => id.startsWith(start)),
     newest((query) => node.transactions(query), ({ id }) => id.startsWith(start)),
-    newest((query) => node.cdrs(query), ({ id, voucher }) => voucher !== null && id.startsWith(start)),
+    newest((query) => node.cdrs(query), ({ id, voucher }) =>
+      voucher !== null && (id.startsWith(start) || voucher.startsWith(start))),
     newest((query) => node.blocks(query), ({ digest }) => digest.startsWith(start)),
   ]);
   const known = new Set(trips.map(({ id }) => id));
@@ -153,6 +156,9 @@ async function byStart(start: string, node: Node): Promise<Hit[]> {
     ...transactions.filter(({ id }) => !known.has(id)).map(({ id }) => transactionHit(id)),
     ...[...new Set(cdrs.map(({ id }) => id))].map(cdrHit),
     ...blocks.map(({ height }) => blockHit(height)),
+    ...(network.id.startsWith(start)
+      ? [{ kind: 'block.genesis', title: network.name, href: '#/genesis' } as const]
+      : []),
   ];
 }
 
@@ -168,7 +174,8 @@ async function byName(text: string, node: Node): Promise<Hit[]> {
     ...companies.items.filter(({ id, name }) => fits(id, name)).map(({ id, name }): Hit =>
       ({ kind: 'search.company', title: name || id, href: link(['companies', id]) })),
     ...sites.items
-      .filter(({ id, name, city, evses }) => fits(id, name, city, ...evses.map((evse) => evse.id)))
+      .filter(({ id, name, city, evses }) => fits(
+        id, name, city, `${name}, ${city ?? ''}`, ...evses.flatMap((evse) => [evse.id, evseLabel(evse)])))
       .map(({ id, name, city }): Hit => ({
         kind: 'search.site',
         title: [name, city].filter((part) => part).join(', '),

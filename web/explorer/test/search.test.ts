@@ -24,9 +24,9 @@ const ledger = {
   trip: only({ [trip]: {} }),
   transaction: only({ [trip]: {}, [other]: {} }),
   cdr: only({ [`${trip}/1/1`]: {}, [`${adHoc}/1/1`]: {}, [`${adHoc}/1/2`]: {} }),
-  cdrs: () => page([{ id: `${trip}/1/1`, voucher: null }, { id: `${adHoc}/1/1`, voucher: adHoc }]),
+  cdrs: () => page([{ id: `${trip}/1/1`, voucher: null }, { id: `${adHoc}/1/1`, voucher: 'b0ffaf'.padEnd(64, '6') }]),
   settlements: () => page([]),
-  network: () => Promise.resolve({ height: 0 }),
+  network: () => Promise.resolve({ id: 'c0ffee'.padEnd(64, '5'), height: 0 }),
   trips: () => page([{ id: trip }]),
   transactions: () => page([{ id: other }, { id: trip }]),
   blocks: ({ before }: { before: string | null }) =>
@@ -37,7 +37,7 @@ const ledger = {
   locations: () =>
     page([{
       id: 'br-mar/rio', name: 'Praça do Rio Real', city: 'Estância',
-      evses: [{ id: 'br-mar/plug-7' }],
+      evses: [{ id: 'br-mar/plug-7', label: 'Messias 1' }],
     }]),
 } as unknown as Node;
 
@@ -69,6 +69,9 @@ test('An id is found as the pages print it, and a CDR’s id opens the CDR', asy
   expect(await hrefs('session 407dad/1/1.')).toEqual(cdr);
   expect(await hrefs('session 407dad/2/1')).toEqual([`#/trips/${trip}`]);
   expect(await hrefs(short(trip))).toEqual([`#/trips/${trip}`]);
+  expect(await hrefs('b0ffaf66…')).toEqual([`#/bills/${adHoc}%2F1%2F1`]);
+  expect(await hrefs('c0ffee'.padEnd(64, '5'))).toEqual(['#/genesis']);
+  expect(await hrefs('Messias 1')).toEqual(['#/sites/br-mar%2Frio']);
   expect(await hrefs('beef00...')).toEqual(['#/blocks/8']);
   expect(await hrefs(short(adHoc))).toEqual([`#/bills/${adHoc}%2F1%2F1`]);
 });

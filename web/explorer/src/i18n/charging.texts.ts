@@ -128,6 +128,10 @@ export const t = texts({
   ],
   'trip.title': ['Trip', 'Viagem'],
   'trip.adHoc': ['Ad hoc session', 'Recarga avulsa'],
+  'trip.served': [
+    'The time later became free, and the trip got it from the waiting list.',
+    'Depois, o horário ficou livre, e a viagem o recebeu pela lista de espera.',
+  ],
   'trip.replaces': ['Replaces the trip', 'Substitui a viagem'],
   'trip.replacedBy': ['Replaced by the trip', 'Substituída pela viagem'],
   'trip.home': ['Driver’s company', 'Empresa do motorista'],

@@ -115,13 +115,14 @@ export const t = texts({
     'Referência de pagamento, como “TOMADA-1a2b3c4d-3-1”',
   ],
   'search.tryId': [
-    'The ID of a trip, CDR, transaction or block. For recent ones, '
+    'The ID of a trip, CDR or transaction. For recent ones, and for the hash of a recent block, '
       + 'the first 6 characters are enough.',
-    'ID de viagem, CDR, transação ou bloco. Para os recentes, '
+    'ID de viagem, CDR ou transação. Para os recentes, e para o hash de um bloco recente, '
       + 'bastam os 6 primeiros caracteres.',
   ],
   'search.block': ['Block', 'Bloco'],
   'search.firstBlock': ['First block', 'Primeiro bloco'],
+  'search.readAs': ['You searched for {date}', 'Você buscou por {date}'],
   'search.company': ['Company', 'Empresa'],
   'search.site': ['Location', 'Local'],
   'search.period': ['Settlement', 'Liquidação'],

@@ -67,7 +67,10 @@ export const t = texts({
   ],
   tripCompleted: ['The trip is completed', 'A viagem foi concluída'],
   tripCanceled: ['The trip is canceled', 'A viagem foi cancelada'],
-  tripPartial: ['The trip is partly completed', 'A viagem foi concluída em parte'],
+  tripPartial: [
+    'The trip has ended, and not all of its stops were used',
+    'A viagem terminou sem que todas as paradas fossem usadas',
+  ],
   legUnused: ['The driver did not show up for {stop}', 'O motorista não compareceu à {stop}'],
   legMoved: ['The time and prices stay the same', 'O horário e os preços continuam os mesmos'],
   legGivenUp: [

@@ -69,8 +69,9 @@ export function sentenceOf(
 /** What the rules did by themselves. */
 export function sentenceOfRules(list: readonly Effect[], reader: Reader): string {
   const tell = new Telling(reader);
-  // A change of members takes effect when its block ends, and not at a deadline.
-  const opening = list.some(({ kind }) => kind === 'MembersChanged') ? [] : [tell.say('byRules')];
+  // These follow from transactions of the same block, and not from a deadline.
+  const isPrompt = list.some(({ kind }) => kind === 'MembersChanged' || kind === 'TripServed');
+  const opening = isPrompt ? [] : [tell.say('byRules')];
   return `${[...opening, ...consequences(list, tell)].join('. ') || tell.say('byRules')}.`;
 }
 

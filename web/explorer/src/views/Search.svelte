@@ -38,7 +38,9 @@
             {#each hits as hit (`${hit.href} ${String(hit.date)}`)}
               <li>
                 <a href={hit.href}>{visible(hit.title)}</a>
-                <div class="soft small">{[$t(hit.kind), hit.date].filter(Boolean).join(' · ')}</div>
+                <div class="soft small">
+                  {$t(hit.kind)}{#if hit.date}{' · '}{$t('search.readAs', { date: hit.date })}{/if}
+                </div>
               </li>
             {/each}
           </ul>

@@ -13,6 +13,7 @@
   import Checked from '../parts/Checked.svelte';
   import Company from '../parts/Company.svelte';
   import Dispute from '../parts/Dispute.svelte';
+  import Fault from '../parts/Fault.svelte';
   import Hash from '../parts/Hash.svelte';
   import LegTimeline from '../parts/LegTimeline.svelte';
   import Owed from '../parts/Owed.svelte';
@@ -96,6 +97,10 @@
           {sentenceOf(proposal.data, $reader)}
           <Checked transaction={proposal.data} agrees={fitsRefusal(trip, proposal.data)} />
         </p>{/if}
+      {#if proposal.data?.effects.some(({ kind }) => kind === 'TripWaits')
+        && ['HELD', 'CONFIRMED', 'COMPLETED', 'PARTIAL'].includes(trip.state)}
+        <p class="lead">{$t('trip.served')}</p>
+      {/if}
       <!-- A trip that the rules refused has never been in the state: its transaction is all. -->
       {#if trip.withheld}<Withheld amounts={trip.withheld.amounts} />
       {:else if !proposal.data || !isRefused(proposal.data)}
@@ -155,6 +160,7 @@
               <!-- The ledger calls a leg that was replaced late unused, although the driver gave notice. -->
               <State state={leg.state === 'UNUSED' && leg.replacedBy ? 'REPLACED' : leg.state} />
             </div>
+            {#if leg.state === 'BROKEN'}<Fault trip={id} {leg} />{/if}
             <dl class="facts">
               <dt>{$t('trip.evse')}</dt>
               <dd>{labelOf(leg)}</dd>
