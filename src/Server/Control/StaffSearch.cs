@@ -10,6 +10,7 @@ using Tomada.Node.Control.Staff;
 using Tomada.Node.DriverApp;
 using Tomada.Node.Evses;
 using Tomada.Node.Ocpi;
+using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Outside;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
@@ -66,7 +67,7 @@ internal sealed class StaffSearch(
             FoundDocumentAnswer[] documents = First(FindDocuments(text, matches));
             return new StaffSearchAnswer(
                 First(FindDrivers(matches)), First(FindCards(text, maySeeIds)),
-                First(FindEvses(chargers, matches)), First(payments), hasMore, sessions, documents);
+                First(FindEvses(chargers, text, matches)), First(payments), hasMore, sessions, documents);
 
             T[] First<T>(IEnumerable<T> all)
             {
@@ -96,7 +97,7 @@ internal sealed class StaffSearch(
     }
 
     private IEnumerable<FoundEvseAnswer> FindEvses(
-        ChargerAdmission chargers, Func<string, bool> matches)
+        ChargerAdmission chargers, string text, Func<string, bool> matches)
     {
         LedgerState state = ledger.State;
         ILookup<EvseId, string> stations = WantedCharger.StationsByEvse(chargers.ListChargers());
@@ -105,10 +106,17 @@ internal sealed class StaffSearch(
             let evse = each.Published
             let at = state.Locations[evse.Location]
             let station = stations[evse.Evse].FirstOrDefault()
-            where matches($"{evse.Evse} {evse.Label} {station} {at.Name} {at.Address} {at.City}")
+            let official = text.Contains('*', StringComparison.Ordinal) ? OfficialIdOf(evse) : ""
+            where matches(
+                $"{evse.Evse} {evse.Label} {station} {at.Name}, {at.Address}, {at.City} {official}")
             select new FoundEvseAnswer(
                 evse.Evse.ToString(), evse.Label, station, $"{at.Name}, {at.City}");
     }
+
+    private string OfficialIdOf(PutEvse evse) => SiteField.OfficialId.Read(
+            ocpi.Bridge?.Context.Database.Read(db => OwnSiteDetails.Read(db, evse.Location)) ?? [],
+            evse.Evse)
+        ?? OutgoingIds.PrintedId(evse.Evse);
 
     private SessionRowAnswer[] FindSessions(SessionSources sources, string text, bool maySeeIds) =>
     [

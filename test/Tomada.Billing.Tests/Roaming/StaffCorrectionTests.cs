@@ -252,6 +252,22 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_lowered_amount_outlasts_a_change_of_payer_that_is_rejected()
+    {
+        CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());
+        _world.Cards.Add(new("bia", Driver: "bia") { Whitelist = "NEVER" });
+        await _world.SettleAsync();
+        await BillAsync(billed, new(Amount: Brl(900)));
+        await BillAsync(billed, new(Card: "bia"));
+
+        Requests.Reject(Requests.List().Single(), "not her");
+        await _world.FindAsync(billed.Id);
+
+        Assert.Null(await BillAsync(billed, new()));
+        Assert.Equal([900], _world.Billed);
+    }
+
+    [Fact]
     public async Task A_change_of_payer_is_stored_at_once_and_ends_if_the_cdr_stays()
     {
         CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());

@@ -86,8 +86,11 @@ public sealed record JournalItem(
         {
             Evse = charge.Evse,
 
-            // A member's CDR that is taken back whole can be replaced by one with the same energy.
-            EnergyWh = due is { Party: not null, Total.Amount: 0 } ? 0 : charge.EnergyWh,
+            // A sale that is taken back whole can be billed again with the same energy.
+            EnergyWh = due.Total.Amount == 0 && (due.Party is not null
+                || charge.Status is ChargeState.WrittenOff or ChargeState.Own)
+                    ? 0
+                    : charge.EnergyWh,
             Cost = charge.Owed!.Value,
             Adjusted = due.Total with { Amount = charge.Adjusted },
             Plan = due.Account == JournalAccount.Purchases ? null : charge.Plan,

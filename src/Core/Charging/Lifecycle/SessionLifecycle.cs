@@ -57,7 +57,8 @@ public static class SessionLifecycle
         CdrRecovered => session is
         { State: CpoState.Charging or CpoState.Held or CpoState.Reporting, Decided: null },
         InvoiceInDoubt { IsDecisionOld: true } =>
-            session is { State: CpoState.Recorded, Decided: not null } or { Request: not null },
+            session is { State: CpoState.Recorded, Decided: not null } or { Request: not null }
+                or { NextRequest: not null },
         InvoiceInDoubt => IsUndecidedSale(session) && !session.HasCause(HoldCode.MayBeInvoiced),
         BackendVoided or BackendCorrected => session.State != CpoState.Reserved,
         LateNews => session.State != CpoState.Charging,
@@ -117,8 +118,12 @@ public static class SessionLifecycle
         StaffDismissed => Enter(session, session.State),
         PaymentRequested(var request, var overlap) => Request(session, request, overlap),
         RequestAccepted(var ledger, var self, var grant) => Accept(session, ledger, self, grant),
+
+        // The first payer's corrected values outlast a change of payer that fails.
         RequestRejected(var why) => Hold(
-            session with { Decided = null, Correction = null },
+            session.Voucher is not null && session.Request!.Authorization != session.Grant?.Id
+                ? WithoutRequest(session)
+                : session with { Decided = null, Correction = null },
             [new(HoldCode.NotAccepted, session.Request!.Home, Detail: why)]),
         _ => throw new UnreachableException(happened.GetType().Name),
     };

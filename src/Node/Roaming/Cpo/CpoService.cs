@@ -111,7 +111,7 @@ internal sealed class CpoService
     /// <summary>Lists the own sales that staff have decided, but whose booking has not begun.
     /// </summary>
     public List<CpoSession> ListUnbooked() => _book.ListOpen().FindAll(each =>
-        each.Request?.Home == _ledger.Self
+        (each.Request ?? each.NextRequest)?.Home == _ledger.Self
         || (each is { Decided: not null, IsEndSent: false } && each.IsOffLedger(_ledger.Self)));
 
     /// <summary>

@@ -18,8 +18,10 @@ internal sealed class RequestWriter(
     /// <param name="cause">Why the node has not billed it.</param>
     /// <param name="changes">They name the payer or the card.</param>
     /// <param name="isEnergyGiven">Whether staff named the energy.</param>
+    /// <param name="open">The request that the stored session waits for.</param>
     public (CpoSession? Asking, Objection? Why) Write(
-        CpoSession session, string cause, BillChanges changes, bool isEnergyGiven)
+        CpoSession session, string cause, BillChanges changes, bool isEnergyGiven,
+        PaymentRequest? open)
     {
         LedgerState state = ledger.StateWith(session.LedgerId);
         DateTimeOffset startedAt = state.Clock.ToWall(session.Start).ToDateTimeOffset();
@@ -31,6 +33,15 @@ internal sealed class RequestWriter(
 
         CompanyId home = card?.Home ?? changes.Payer!.Value;
         Grant? own = card is null && session.Grant?.Home == home ? session.Grant : null;
+
+        // The own eMSP books a request at once, so a second ID could book a second sale.
+        open = open?.Home == ledger.Self ? open : null;
+        if (open is not null && (open.Home != home || (card?.Alias ?? open.Alias) != open.Alias))
+        {
+            return (null, new(
+                "it is still being billed to the payer that was named before. Try again later",
+                "A sessão ainda está sendo cobrada do pagador informado antes. Tente mais tarde."));
+        }
 
         // With the same ID, the ledger replaces an earlier CDR and never bills both.
         bool keepsId = own is not null
@@ -62,9 +73,10 @@ internal sealed class RequestWriter(
 
         HoldCause? overlap = WhyOverlaps(state, priced);
         PaymentRequest request = new(
-            keepsId ? own!.Id : NewId(session), home, offer, location, zone,
+            open?.Authorization ?? (keepsId ? own!.Id : NewId(session)),
+            home, offer, location, zone,
             pricing.TariffOf(offer), priced.Period, priced.Total.EnergyWh, priced.Cost!.Value,
-            ledger.Now(), card?.Alias ?? own?.Alias ?? own?.RejectedAlias,
+            ledger.Now(), card?.Alias ?? open?.Alias ?? own?.Alias ?? own?.RejectedAlias,
             OrderResult.Brief(overlap?.ToString() ?? cause));
         session = session with { Correction = priced.Correction };
         return (session.Apply(new CpoEvent.PaymentRequested(request, overlap)), null);

@@ -328,8 +328,8 @@ internal sealed class SessionReview(
 
         if (changes is not { Payer: null, Card: null })
         {
-            (CpoSession? asking, Objection? why) =
-                requests.Write(billed, CauseOf(session), changes, energyWh is not null);
+            (CpoSession? asking, Objection? why) = requests.Write(
+                billed, CauseOf(session), changes, energyWh is not null, session.Request);
             return why is null ? Ask(session, asking!) : Rejected(session, why);
         }
 

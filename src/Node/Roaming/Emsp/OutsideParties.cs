@@ -84,7 +84,8 @@ internal sealed class OutsideParties(
         loss.MayInclude(ledger.State(), session.Start)
         && store.Read(rows => session switch
         {
-            { Request: { } asked } when asked.Authorization != session.Grant?.Id =>
+            _ when (session.Request ?? session.NextRequest) is { } asked
+                && asked.Authorization != session.Grant?.Id =>
                 asked.Home == ledger.Self && rows.Bills.Outside.IsUsed(),
             { Voucher.Leg: var leg } => rows.Find(leg)?.Backend?.Payer is not null
                 && rows.Bills.Outside.FindSale(leg) is null,

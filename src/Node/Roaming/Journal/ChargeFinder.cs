@@ -105,9 +105,11 @@ internal sealed class ChargeFinder(SessionSources sources)
             return Of(report);
         }
 
-        // At an own EVSE, the CPO's record also shows a review or a write-off.
+        // At an own EVSE, the CPO's record also shows a review or a write-off, until it asks
+        // another payer.
         if (session.Owner == sources.Self && session.Authorization is { } grant
-            && sources.Cpo?.FindByGrant(grant) is { } local)
+            && sources.Cpo?.FindByGrant(grant) is { } local
+            && !(session.IsWaived && (local.Request?.Authorization ?? grant) != grant))
         {
             return Of(local);
         }
