@@ -546,6 +546,12 @@ newNetwork('Aratu')('staff lose no secret, repeat no action, and change a payer 
     await button(page, 'Correct session').click();
     await page.getByLabel(/^Amount .+ optional\)/).fill('0,10');
     await expect(page.getByText('Payer: Bia.')).toBeVisible();
+
+    // A colleague decides first, so the dialog must be read again.
+    const { items: [{ id }] } = await ask(company, '/cpo-sessions') as { items: [{ id: string }] };
+    await ask(company, `/cpo-sessions/${id}/bill`, { note: 'Checked' });
+    await page.getByRole('dialog').getByRole('button', { name: 'Correct session' }).click();
+    await expect(page.getByText('This session has changed since you opened this dialog')).toBeVisible();
     await confirm(page, 'Correct session');
     await expect(main).toContainText('R$0.10');
 

@@ -11,6 +11,7 @@
   import { nameOf, type Schemas } from '../setup/api';
   import { cash, control, dated, named } from '../world';
   import { t } from './search.texts';
+  import { withoutKind } from './typed';
 
   const { facts }: { facts: Facts } = $props();
 
@@ -20,7 +21,7 @@
   /** It may be a card's ID, so it stays out of the address and the browser's history. */
   let typed = $state('');
   const result = resource(async (signal) => {
-    const text = typed.trim();
+    const text = withoutKind(typed);
     await new Promise((resume) => setTimeout(resume, typingMs));
     return { found: text === '' || signal.aborted ? null : await control.post('/search', { text }) };
   });

@@ -6,7 +6,7 @@
   import Action from '../parts/Action.svelte';
   import { cash, control, facts, language, named } from '../world';
   import BillPreview from './BillPreview.svelte';
-  import type { CpoSession, PayingCard, Row } from './history';
+  import { decisionsOf, type CpoSession, type PayingCard, type Row } from './history';
   import OwnCard from './OwnCard.svelte';
   import { t } from './sessions.texts';
 
@@ -14,9 +14,11 @@
     session: CpoSession;
     row: Row;
     isHeld: boolean;
+    noteSeen: () => void;
+    requireUnchanged: () => Promise<void>;
     done: () => void;
   }
-  const { session, row, isHeld, done }: Props = $props();
+  const { session, row, isHeld, noteSeen, requireUnchanged, done }: Props = $props();
 
   const empty = { kwh: '', amount: '', payer: '', card: '', note: '', keepsAmount: true };
   let form = $state({ ...empty });
@@ -74,6 +76,7 @@
   }
 
   async function bill() {
+    await requireUnchanged();
     const request = { ...readForm(), note: form.note || null };
     await control.post('/cpo-sessions/{id}/bill', request, { id: session.id });
     [form, own] = [{ ...empty }, null];
@@ -89,7 +92,7 @@
   {ready}
   act={bill}
 >
-  <div class="pairs">
+  <div class="pairs" {@attach noteSeen}>
     <label class="field">
       <span>{$t('bill.start', { zone: ownZone() })}</span>
       <input type="datetime-local" step="1" bind:value={start} />
@@ -144,7 +147,9 @@
   <label class="field">
     <span>{$t('note.label')}</span><input bind:value={form.note} maxlength="500" />
   </label>
-  {#if ready}<BillPreview id={session.id} {row} request={readForm()} />{/if}
+  {#if ready}
+    {#key decisionsOf(session, row)}<BillPreview id={session.id} {row} request={readForm()} />{/key}
+  {/if}
 </Action>
 
 <style>

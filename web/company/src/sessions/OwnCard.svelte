@@ -4,6 +4,7 @@
   import { resource } from '../../../shared/resource.svelte';
   import { errorText } from '../../../shared/ui/errors';
   import { t as driverText } from '../drivers/drivers.texts';
+  import { withoutKind } from '../search/typed';
   import { control } from '../world';
   import type { PayingCard } from './history';
   import { t } from './sessions.texts';
@@ -15,7 +16,7 @@
 
   let typed = $state('');
   const found = resource(async (signal) => {
-    const text = typed.trim();
+    const text = withoutKind(typed);
     await new Promise((resume) => setTimeout(resume, typingMs));
     if (text === '' || signal.aborted) {
       return null;

@@ -1,11 +1,12 @@
 <script lang="ts">
   // What the operator can decide about a session at one of its charge points.
+  import { untrack } from 'svelte';
   import { visible } from '../../../shared/format';
   import Action from '../parts/Action.svelte';
   import { cash, control, dated, may, named } from '../world';
   import Bill from './Bill.svelte';
   import Causes from './Causes.svelte';
-  import type { CpoSession, Row } from './history';
+  import { decisionsOf, type CpoSession, type Row } from './history';
   import { t } from './sessions.texts';
 
   const { session, row, done }: { session: CpoSession; row: Row; done: () => void } = $props();
@@ -17,7 +18,28 @@
   const deadline = $derived(session.hold?.deadline ?? session.reportBy);
   const hasActions = $derived(session.actions?.some((each) => $may(each === 'stop' ? 'operate' : 'money')));
 
+  let seen = '';
+
+  /** Call it when a dialog opens. */
+  function noteSeen() {
+    seen = untrack(() => decisionsOf(session, row));
+  }
+
+  /** Rejects a decision once if the session is no longer what its dialog showed. */
+  async function requireUnchanged() {
+    const found = await control.get('/session-history/detail', undefined, { id: session.id });
+    const now = decisionsOf(found.cpoSession ?? session, found.session);
+    if (now !== seen) {
+      seen = now;
+      done();
+      throw new Error($t('review.changed'));
+    }
+  }
+
   async function decide(action: 'stop' | 'write-off' | 'dismiss') {
+    if (action !== 'stop') {
+      await requireUnchanged();
+    }
     await control.post(`/cpo-sessions/{id}/${action}`, { note: note || null }, { id: session.id });
     note = '';
     done();
@@ -25,7 +47,9 @@
 </script>
 
 {#snippet noteField()}
-  <label class="field"><span>{$t('note.label')}</span><input bind:value={note} maxlength="500" /></label>
+  <label class="field" {@attach noteSeen}>
+    <span>{$t('note.label')}</span><input bind:value={note} maxlength="500" />
+  </label>
 {/snippet}
 
 {#if session.review ?? session.note ?? session.doubt ?? session.tariffCost ?? session.nextPayer ?? hasActions}
@@ -50,7 +74,7 @@
       {#if allows('stop')}
         <Action label={$t('stop')} meaning={$t('stop.means')} needs="operate" act={() => decide('stop')} />
       {/if}
-      {#if allows('bill')}<Bill {session} {row} isHeld={!isBilled} {done} />{/if}
+      {#if allows('bill')}<Bill {session} {row} isHeld={!isBilled} {noteSeen} {requireUnchanged} {done} />{/if}
       {#if allows('write-off')}
         <Action
           label={$t('writeOff')}

@@ -107,3 +107,10 @@ export async function loadReviews(
 /** The key that sorts by urgency. A session without a deadline comes last. */
 export const deadlineMs = ({ hold }: CpoSession): number =>
   (hold?.deadline ? Date.parse(hold.deadline) : Number.MAX_SAFE_INTEGER);
+
+/** Summarizes what staff can change about a session, to notice another user's decision. */
+export const decisionsOf = (session: CpoSession, { driver }: Row): string => JSON.stringify([
+  ['written-off', 'revoking'].includes(session.state), session.home, session.nextPayer, driver,
+  session.note, session.correctedAmount,
+  ...(session.state === 'charging' ? [] : [session.energyWh, session.startedAt, session.lastAt]),
+]);

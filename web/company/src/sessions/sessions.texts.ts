@@ -234,6 +234,10 @@ export const t = texts({
     'The tariff gives {amount}. The backend’s total, a doubt or a correction lowered it.',
     'A tarifa dá {amount}. O total do backend, uma dúvida ou uma correção reduziu o valor.',
   ],
+  'review.changed': [
+    'This session has changed since you opened this dialog. Check it again before you confirm.',
+    'Esta sessão mudou depois que você abriu esta janela. Confira-a de novo antes de confirmar.',
+  ],
   'review.deadline': [
     'You can bill this session until {time}.',
     'Você pode faturar esta sessão até {time}.',

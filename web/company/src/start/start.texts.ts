@@ -3,9 +3,12 @@ import { texts } from '../../../shared/texts';
 export const t = texts({
   title: ['Set up your company', 'Configure sua empresa'],
   linkInvalid: [
-    'This set-up link is no longer valid. Open the newest link that “tomada start” printed.',
+    'This set-up link is no longer valid. Open the newest link that “tomada start” printed. If you have '
+    + 'already created the company, sign in with “tomada company open”, and store a copy of the '
+    + 'file keys/backup-passphrase from its data directory.',
     'Este link de configuração não é mais válido. Abra o link mais recente exibido por '
-    + '“tomada start”.',
+    + '“tomada start”. Se você já criou a empresa, entre com “tomada company open” e guarde uma cópia '
+    + 'do arquivo keys/backup-passphrase do diretório de dados.',
   ],
   'goal.new': ['Create a company', 'Criar uma empresa'],
   'goal.new.hint': ['You are new to Tomada.', 'Você está começando a usar o Tomada.'],
