@@ -154,7 +154,10 @@
   <p class="soft" role="status">{$t('loadingPrice')}</p>
 {:else if !offer.leg}
   {#if offer.leaveBy}
-    <p class="note">{$t('leaveBy', { time: $moment(offer.leaveBy, zoneOf({ evse: evseId })) })}</p>
+    {const isPast = $derived(Date.parse(offer.leaveBy) <= driver.now(Date.now()))}
+    <p class="note">
+      {$t(isPast ? 'reservedNow' : 'leaveBy', { time: $moment(offer.leaveBy, zoneOf({ evse: evseId })) })}
+    </p>
   {/if}
   {#if status === 'CHARGING' || status === 'BLOCKED'}<p class="note">{$t('inUse')}</p>{/if}
 {/if}

@@ -13,6 +13,7 @@ export const t = texts({
   estimateTime: ['{time} at full power', '{time} na potência máxima'],
   maximum: ['Maximum', 'Máximo'],
   maximumHint: ['All fees included', 'Com todas as taxas'],
+  reservedNow: ['This charger is reserved now.', 'Este carregador está reservado agora.'],
   leaveBy: [
     'This charger is reserved later, so charging stops by {time}.',
     'Há uma reserva mais tarde neste carregador, então a recarga termina até {time}.',

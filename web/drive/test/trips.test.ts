@@ -13,8 +13,8 @@ import {
 import { cancellationText, period } from '../trips/format';
 import { arrivalsAt, isAtRisk, lateStops } from '../trips/late';
 import {
-  hasOwnNotes, activeOf, alertsOf, journeyOf, journeysOf, merge, nextStop, receiptIdsOf, statusOf, withRecord, type Stop,
-  type Trip, usefulLimits,
+  activeOf, alertsOf, hasOwnNotes, journeyOf, journeysOf, merge, nextStop, receiptIdsOf, statusOf, withRecord,
+  type Stop, type Trip, usefulLimits,
 } from '../trips/model';
 import { withVisits, type Charge } from '../trips/visits';
 
@@ -41,6 +41,21 @@ const place = { id: 'recife', name: 'Recife', at: { latitude: -8, longitude: -35
 const places = { from: place, to: place, vias: [] };
 const request =
   { from: 'a', to: 'b', startSocPermille: 800, vehicle: { id: 'c', name: 'C', batteryWh: 40_000 } };
+
+test('a session belongs to the one plan that was in force when it started', () => {
+  const plan = (id: string, state: string, plannedAt: number, ends?: string) => {
+    const route = {
+      ...places, departure: iso(plannedAt), plannedAt: iso(plannedAt), arrival: iso(20), arrivalSocPermille: 0, path: [],
+    };
+    return trip(id, [stop(`${id}/1`, 14, { state })], { itinerary: { stops: [], route, ends } });
+  };
+  for (const state of ['REPLACED', 'CANCELED']) {
+    const all = [plan('a', state, 8), plan('b', 'CONFIRMED', 11, 'a')];
+    const sessionsOn = (each: Trip) => journeyOf(each, all, at(13), (shown, stops, endedAt) =>
+      withVisits(shown, stops, [session(10), session(12)], siteOf, endedAt)).stops[0]?.visit?.sessions.length;
+    expect(all.map(sessionsOn), state).toEqual([1, 1]);
+  }
+});
 
 test('a delay moves the stops ahead, and is offered shortly before and after a window', () => {
   const late = trip('a', [

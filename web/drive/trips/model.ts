@@ -329,12 +329,13 @@ export const activeOf = (journeys: readonly Journey[], nowMs: number) =>
 export const alertsOf = ({ stops }: Journey, nowMs: number) => stops.filter((each) =>
   statusOf(each, nowMs) === 'problem' || (each.movedFrom !== undefined && isReserved(each, nowMs)));
 
-/** Adds the driver's sessions to the stops of a trip. */
-export type Visits = (trip: Trip, stops: ShownStop[]) => ShownStop[];
+/** Adds the driver's sessions to the stops of a trip, up to the time at which a new plan took over. */
+export type Visits = (trip: Trip, stops: ShownStop[], endedAt?: string) => ShownStop[];
 const noVisits: Visits = (_, stops) => stops;
 
 export function journeyOf(trip: Trip, trips: readonly Trip[], nowMs: number, visits = noVisits): Journey {
-  const stops = visits(trip, stopsOf(trip, trips));
+  const next = trips.find((each) => isListed(each.state) && each.itinerary?.ends === trip.id);
+  const stops = visits(trip, stopsOf(trip, trips), next?.itinerary?.route?.plannedAt);
   return { trip, stops, status: tripStatus(stops, nowMs) };
 }
 

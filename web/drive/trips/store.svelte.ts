@@ -46,7 +46,7 @@ export const targetOf = ({ body }: TripOrder) =>
 const lacksRecord = ({ legs }: Trip) =>
   legs.length === 0 || legs.some((each) => each.state === 'FULFILLED' && each.chargedWh === undefined);
 
-const visits: Visits = (trip, stops) => withVisits(trip, stops, sessions.recent, siteOf);
+const visits: Visits = (trip, stops, endedAt) => withVisits(trip, stops, sessions.recent, siteOf, endedAt);
 
 function sendNotes({ id, itinerary, notes }: Trip): void {
   if (isDigest(id) && itinerary) {
@@ -116,7 +116,11 @@ class Trips {
     if (!trip || Object.keys(note).length === 0) {
       return;
     }
-    const notes = { ...trip.notes, [origin]: { ...trip.notes?.[origin], ...note } };
+    // As on the node, the latest arrival counts, whichever device reported it.
+    const old = trip.notes?.[origin];
+    const late = old?.late && note.late && old.late.arrival > note.late.arrival
+      && { late: { ...note.late, arrival: old.late.arrival } };
+    const notes = { ...trip.notes, [origin]: { ...old, ...note, ...late } };
     this.stored.put({ ...trip, notes });
     sendNotes({ ...trip, notes });
   }

@@ -183,8 +183,8 @@ export const t = texts({
     'A operadora liberou seu carregador em {place}, apesar do aviso de atraso. Você não paga taxa.',
   ],
   'problem.down': [
-    'Your charger at {place} is out of service. Your reservation is still valid.',
-    'Seu carregador em {place} está fora de serviço. Sua reserva continua válida.',
+    'Your charger at {place} is out of service. Your reservation for {time} is still valid.',
+    'Seu carregador em {place} está fora de serviço. Sua reserva para {time} continua válida.',
   ],
   'problem.choose': ['Choose another charger', 'Escolher outro carregador'],
   'problem.none': [

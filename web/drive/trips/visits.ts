@@ -19,9 +19,6 @@ function fits({ itinerary }: Trip, stop: ShownStop, { startedAt, at, ended }: Ch
   const startMs = Date.parse(startedAt);
   const route = itinerary?.route;
   const graceMs = stop.isUnreserved ? Limits.unreservedMaxMs : Limits.lateAfterMs;
-  if (stop.state === 'REPLACED') {
-    return false;
-  }
   // The app cancels a used stop only after the session, so this one belongs to no canceled trip.
   if (!ended && (stop.state === 'CANCELED' || stop.canceledAt)) {
     return false;
@@ -59,14 +56,18 @@ function stopOf(trip: Trip, stops: ShownStop[], charge: Charge, siteOf: SiteOf):
 
 /** Adds the sessions to a trip's stops. The ledger links only those that started as reserved. */
 export function withVisits(
-  trip: Trip, shown: readonly ShownStop[], charges: readonly Charge[], siteOf: SiteOf,
+  trip: Trip, shown: readonly ShownStop[], charges: readonly Charge[], siteOf: SiteOf, endedAt?: string,
 ): ShownStop[] {
   const stops = shown.map((each) => ({ ...each }));
   const real = charges.filter((each) => !each.ended || each.energyWh >= Limits.usedMinWh)
     .sort((one, other) => Date.parse(one.startedAt) - Date.parse(other.startedAt));
   for (const charge of real) {
     const { leg, energyWh, at, ended, socPermille } = charge;
-    const stop = leg ? stops.find((each) => each.leg === leg) : stopOf(trip, stops, charge, siteOf);
+    // A new plan replaces the stops, but the sessions from before it stay with this trip.
+    const open = endedAt === undefined
+      ? stops.filter((each) => each.state !== 'REPLACED')
+      : stops.filter(() => Date.parse(charge.startedAt) < Date.parse(endedAt));
+    const stop = leg ? stops.find((each) => each.leg === leg) : stopOf(trip, open, charge, siteOf);
     if (stop) {
       const sessions = [...stop.visit?.sessions ?? [], idOf(charge)];
       stop.visit = { sessions, energyWh: energyWh + (stop.visit?.energyWh ?? 0), at, ended, socPermille };
