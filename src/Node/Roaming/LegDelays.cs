@@ -55,13 +55,16 @@ internal sealed class LegDelays
     private readonly HandlerLedger _ledger;
     private readonly IPeerCalls _calls;
     private readonly Func<LedgerState, LegId, Task<bool>> _tryCredit;
+    private readonly Func<TripId, IEnumerable<ProgressBody>> _sessionsOf;
     private int _failures;
 
     public LegDelays(
         Database database, HandlerLedger ledger, IPeerCalls calls,
-        Func<LedgerState, LegId, Task<bool>> tryCredit)
+        Func<LedgerState, LegId, Task<bool>> tryCredit,
+        Func<TripId, IEnumerable<ProgressBody>> sessionsOf)
     {
         (_database, _ledger, _calls, _tryCredit) = (database, ledger, calls, tryCredit);
+        _sessionsOf = sessionsOf;
         _arrivals = new(database.Read(db => db.Select(
             "SELECT leg, arrival_ms FROM leg_delays",
             row => KeyValuePair.Create(
@@ -71,9 +74,6 @@ internal sealed class LegDelays
 
     /// <summary>Raised when a new block shows that a CPO has freed an own driver's leg.</summary>
     public event Action<LegId, LedgerState>? Freed;
-
-    /// <summary>Lists the latest sessions of the driver who reserved a trip.</summary>
-    public Func<TripId, IEnumerable<ProgressBody>> SessionsOf { get; set; } = _ => [];
 
     public Timestamp? Find(LegId id) => _arrivals.TryGetValue(id, out Timestamp at) ? at : null;
 
@@ -164,7 +164,7 @@ internal sealed class LegDelays
     }
 
     /// <summary>A CPO also frees the leg of a driver who charges at another EVSE there.</summary>
-    private bool HasCharged(LedgerState state, TripId trip, Leg leg) => SessionsOf(trip).Any(x =>
+    private bool HasCharged(LedgerState state, TripId trip, Leg leg) => _sessionsOf(trip).Any(x =>
         x.At >= LegReports.StartWindow(state.Rules, leg).From
         && x.EnergyWh >= LedgerLimits.FailedAttemptWh
         && state.Evses.GetValueOrDefault(x.Evse)?.Published.Location

@@ -67,7 +67,8 @@ internal sealed class StaffSearch(
             FoundDocumentAnswer[] documents = First(FindDocuments(text, matches));
             return new StaffSearchAnswer(
                 First(FindDrivers(matches)), First(FindCards(text, maySeeIds)),
-                First(FindEvses(chargers, text, matches)), First(payments), hasMore, sessions, documents);
+                First(FindEvses(chargers, text, matches)), First(payments), hasMore, sessions,
+                documents);
 
             T[] First<T>(IEnumerable<T> all)
             {

@@ -257,6 +257,9 @@ internal sealed class BusinessServices : IAsyncDisposable
                 : null,
             FindBalance = leg => Credits.FindBalance(ReadHistory(), leg),
             FindOwed = session => OwnPayers.FindOwed(Emsp, session),
+            SessionsOf = trip => Records.CarOf(trip) is { } car
+                ? Emsp.SessionsOf(car, DeviceApi.DeviceLimits.LegsMax).Select(x => x.Describe()!)
+                : [],
             Unlock = new GatewayUnlock(Store.DataDirectory).UnlockAsync,
         };
 
@@ -281,9 +284,6 @@ internal sealed class BusinessServices : IAsyncDisposable
         Records = new SessionRecords(
             Ledger.Self, new DeviceStore(Store), car => Devices?.Registry.Names.Of(car),
             car => Devices?.Timeline.TripsOf(car) ?? [], Emsp, Cpo.Store, Store.Gaps);
-        Cpo.Delays.SessionsOf = trip => Records.CarOf(trip) is { } car
-            ? Emsp.SessionsOf(car, DeviceApi.DeviceLimits.LegsMax).Select(x => x.Describe()!)
-            : [];
         Keeper = new Bookkeeper(
             Ledger, Emsp.Bills,
             () => Records.In(ReadHistory()) with { Credits = () => Agreements.Credits },

@@ -56,15 +56,23 @@ public sealed class PayerChangeTests : IAsyncDisposable
     {
         await _world.OpenAsync();
         CpoSession session = await _world.ChargeAsync(Payer.Member, 10);
-        _world.Network.Ledger.Delay = _ => new TaskCompletionSource().Task;
-        await ChangeAsync(session, Payer.Partner);
-        DiskCopy backup = _world.Network.BackUp(CpoId);
-        _world.Network.Ledger.Delay = _ => Task.CompletedTask;
+        CpoSession asking = Review.Preview(
+            session, null, null, new(Card: CardOf((int)Payer.Partner)), null).Session;
+        CpoSession revoking = session.Apply(new CpoEvent.StaffWroteOff(true, false)) with
+        {
+            Decided = asking.Decided,
+            Correction = asking.Correction,
+        };
+        Assert.NotNull(revoking.NextRequest);
 
-        await _world.RestoreAsync(backup, isComplete: false);
+        // Written past the workers, as if the backup had come before their next step.
+        await _world.Network.Cpo.Store.SaveAsync(revoking);
+        await _world.RestoreAsync(_world.Network.BackUp(CpoId), isComplete: false);
 
-        Assert.True(_world.Network.Cpo.Store.Find(session.Id)
-            is { State: CpoState.Held, MainCause: HoldCode.MayBeInvoiced, Request: null });
+        CpoSession held = _world.Network.Cpo.Store.Find(session.Id)!;
+        Assert.Equal(
+            (CpoState.Held, HoldCode.MayBeInvoiced, null),
+            (held.State, held.MainCause, held.Request));
     }
 
     private async Task ChangeAsync(CpoSession session, Payer payer) =>

@@ -263,7 +263,7 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
         Requests.Reject(Requests.List().Single(), "not her");
         await _world.FindAsync(billed.Id);
 
-        Assert.Null(await BillAsync(billed, new()));
+        Assert.Null(await BillAsync(billed, new(), note: "as before"));
         Assert.Equal([900], _world.Billed);
     }
 

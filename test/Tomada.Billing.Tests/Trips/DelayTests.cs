@@ -159,8 +159,8 @@ public sealed class DelayTests : IAsyncDisposable
     {
         await ReserveAsync();
         Timestamp from = Leg.Request.Window.From;
-        _network.EmspNode.Cpo.Delays.SessionsOf =
-            _ => [new(EvseOf(2), from, from, 5_000, Money.Zero(Currency.Brl), Ended: false)];
+        _network.OtherCharges.Add(
+            new(EvseOf(2), from, from, 5_000, Money.Zero(Currency.Brl), Ended: false));
 
         Assert.Equal(15, await FreeSoonestAsync());
         await _network.Time.PassAsync(1);
@@ -172,8 +172,8 @@ public sealed class DelayTests : IAsyncDisposable
     {
         await ReserveAsync();
         Timestamp from = Leg.Request.Window.From;
-        _network.EmspNode.Cpo.Delays.SessionsOf =
-            _ => [new(EvseOf(2), from, from, 5_000, Money.Zero(Currency.Brl), Ended: true)];
+        _network.OtherCharges.Add(
+            new(EvseOf(2), from, from, 5_000, Money.Zero(Currency.Brl), Ended: true));
         _network.Calls.Cut(CpoId);
         await ReportAsync(40);
 

@@ -65,6 +65,10 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
     /// <summary>The reservations of the eMSP's drivers.</summary>
     public Dictionary<LegId, DriverLeg> Legs { get; } = [];
 
+    /// <summary>Sessions that every trip's driver has had, besides those that a test plays.
+    /// </summary>
+    public List<DeviceApi.ProgressBody> OtherCharges { get; } = [];
+
     public CpoService Cpo => CpoNode.Cpo;
 
     public static string CardOf(int driver) => $"04C0FFEE000{driver:D3}";

@@ -35,7 +35,14 @@ internal sealed class SimulatedNode : IAsyncDisposable
         {
             Calls = network.Calls.Join(self),
             Log = network.Log,
-            Adjust = wired => wired with { Sessions = network.Sessions },
+            Adjust = wired => wired with
+            {
+                Sessions = network.Sessions,
+                AdjustCpo = cpo => cpo with
+                {
+                    SessionsOf = trip => cpo.SessionsOf(trip).Concat(network.OtherCharges),
+                },
+            },
             Devices = (isCpo ? network.HasDeviceHandlers : network.HasCars) ? UseMemory : null,
         };
         Started = StartAsync(isCpo && network.HasOutsidePayers);

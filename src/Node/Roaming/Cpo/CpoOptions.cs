@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Charging;
+using Tomada.DeviceApi;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
@@ -32,6 +33,9 @@ internal sealed record CpoOptions
 
     /// <summary>Returns what the payer of a session off the ledger owes, or null.</summary>
     public required Func<CpoSession, OwedAnswer?> FindOwed { get; init; }
+
+    /// <summary>Lists the latest sessions of the own driver who reserved a trip.</summary>
+    public required Func<TripId, IEnumerable<ProgressBody>> SessionsOf { get; init; }
 
     /// <summary>Unlocks a connector at the OCPP gateway. It returns null for other EVSEs.</summary>
     public required Func<UnlockCall, CancellationToken, Task<OrderResult?>> Unlock { get; init; }

@@ -56,7 +56,8 @@ internal sealed class CpoService
         _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
         LegWatches watches = new(database.Database, ledger);
         Fees = new FeeJudge(database, ledger, wall, options, watches.Find);
-        Delays = new LegDelays(database.Database, ledger, calls, Fees.TryCreditDelayAsync);
+        Delays = new LegDelays(
+            database.Database, ledger, calls, Fees.TryCreditDelayAsync, options.SessionsOf);
         Reservations = new ReservationKeeper(ledger, watches, _book.Holders, Delays.Find);
         RequestWriter requests = new(ledger, _book, pricing, cards, checks);
         _createWorker = id => new SessionWorker(

@@ -11,6 +11,10 @@ internal sealed class RequestWriter(
     HandlerLedger ledger, SessionBook book, SessionPricing pricing, ICards cards,
     VoucherChecks checks)
 {
+    private static readonly Objection s_stillBilling = new(
+        "it is still being billed to the payer that was named before. Try again later",
+        "A sessão ainda está sendo cobrada do pagador informado antes. Tente mais tarde.");
+
     private readonly EarlierReports _earlier = new(ledger);
 
     /// <summary>Returns the session as it waits for the eMSP, or why it cannot be asked.</summary>
@@ -38,9 +42,7 @@ internal sealed class RequestWriter(
         open = open?.Home == ledger.Self ? open : null;
         if (open is not null && (open.Home != home || (card?.Alias ?? open.Alias) != open.Alias))
         {
-            return (null, new(
-                "it is still being billed to the payer that was named before. Try again later",
-                "A sessão ainda está sendo cobrada do pagador informado antes. Tente mais tarde."));
+            return (null, s_stillBilling);
         }
 
         // With the same ID, the ledger replaces an earlier CDR and never bills both.
