@@ -43,7 +43,7 @@ const pages = readdirSync(import.meta.dirname)
 /** Small modules that several apps need for their first page. */
 const common = new RegExp(String.raw`node_modules/(svelte|@lucide)/|/shared/(`
   + String.raw`ui/(Shell|PageHeader|Lazy|Loaded|Copy|Empty|Stat|Sign|Badge|Prices)|`
-  + String.raw`map/geo|station|priceLines|table|start)\.`);
+  + String.raw`map/(geo|locationQuery|Sign)|station|priceLines|table|start)\.`);
 
 export default defineConfig({
   plugins: [svelte(), contentSecurityPolicy, qrWorker, shell('index', 'drive', 'company')],

@@ -59,9 +59,11 @@ test('the first block leads to the genesis, which every founder signed', async (
     .toHaveText(companies.map(({ name }) => new RegExp(`${name}\\s*Signature\\s*[\\w+/]{64}`)));
 });
 
-test('an invalid address is explained in the reader’s language', async ({ page, companies }) => {
+test('an invalid address is explained in the reader’s language', async ({ page, companies, complaints }) => {
   await page.goto(`${companies[0].address}/?lang=pt#/trips/zz`);
   await expect(page.getByRole('alert')).toContainText('Este endereço tem um ID ou filtro inválido.');
+  await page.goto('about:blank');
+  expect(complaints.splice(0).filter((each) => !each.includes('status of 400'))).toEqual([]);
 });
 
 test('page of evidence', async ({ page, companies: [{ address }] }) => {

@@ -479,7 +479,8 @@ public sealed class StationConflictTests : IAsyncLifetime
         Database database = _world.Devices.Database;
         LegDelays delays = new(
             database, ledger, new MemoryCalls(_wall).Join(ledger.Self),
-            (_, _) => Task.FromResult(true));
+            (_, _) => Task.FromResult(true),
+            _ => []);
         _keeper = new(ledger, new LegWatches(database, ledger), new(), delays.Find);
         _stations = new(ledger, _world.Broker, _keeper.Answers, _wall);
         _charging = new(ledger, new(ledger), _stations, _wall);
