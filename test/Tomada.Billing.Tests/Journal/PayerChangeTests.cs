@@ -1,4 +1,3 @@
-using Tomada.Billing.Tests.World;
 using Tomada.Charging;
 using Tomada.Node.Roaming.Cpo;
 using static Tomada.Billing.Tests.World.SimulatedNetwork;
