@@ -652,14 +652,19 @@ test('a freed stop raises an alert, and its fee is the one on its receipt', asyn
   // The alternatives begin at once, so this network's clock can pass them before a confirmation.
   await expect(button(page, 'Choose another charger')).toBeEnabled();
 
+  const receipt = page.getByRole('article');
+  const reason = 'You had not arrived, so the operator released the charger';
+  await stops.getByRole('link', { name: 'Receipt' }).first().click();
+  await expect(receipt).toContainText(reason);
+  await page.goBack();
+
   await ask(owner, '/transactions', {
     kind: 'CreditCdr', body: { session: leg },
   });
   await expect(stops).toContainText('Fee of R$33.00 refunded');
   await stops.getByRole('link', { name: 'Receipt' }).first().click();
-  const receipt = page.getByRole('article');
-  await expect(receipt).toContainText('You had not arrived, so the operator released the charger');
   await expect(receipt).toContainText(/No-show fee\s*R\$33\.00\s*Refund\s*-R\$33\.00\s*Total\s*R\$0\.00/);
+  await expect(receipt).not.toContainText(reason);
   await glance(page, 'the receipt of a fee');
 });
 

@@ -75,7 +75,7 @@ public sealed class PaymentProviderTests : IAsyncDisposable
         await DecideAsync(null);
         await _provider.WaitAsync(() => Emsp.Cdrs.Count == 3);
         Assert.Equal(0, Emsp.Cdrs.All().Sum(each => Cost(each).Total));
-        await WaitForBillAsync(",0,-5.20,-0.52,-5.72,BRL");
+        await WaitForBillAsync(",-140,-5.20,-0.52,-5.72,BRL");
         Assert.Empty(_provider.Violations);
         Assert.Empty(Own.Context.Problems.List());
     }
