@@ -59,6 +59,9 @@ public static class ReasonSentences
 
     public static string English(Reason reason) => reason.Fill(FormOf(reason.Code).Text);
 
+    public static string Portuguese(Reason reason) =>
+        reason.Fill(ReasonMessages.Texts[reason.Code].Portuguese);
+
     /// <summary>
     /// The reason of any refusal: of edition 1, whose blocks have a text alone, found again by that
     /// text. Null for what was applied, or when the text is no rule's.

@@ -2,7 +2,6 @@ using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Storage.History;
-using Tomada.Primitives;
 using Tomada.Replication;
 
 namespace Tomada.Node.PublicApi.Blocks;
@@ -81,7 +80,7 @@ internal static class BlockAnswers
                 outcome.Code,
                 outcome.Detail,
                 reason.Code,
-                new(ReasonMessages.Of(outcome), ReasonMessages.Of(outcome, Language.Portuguese)));
+                new(ReasonSentences.English(reason), ReasonSentences.Portuguese(reason)));
 
     private static EntryAnswer Entry(BlockView block, EntryView entry, Visitor? visitor) =>
         entry.Entry switch

@@ -52,8 +52,8 @@ public static class Explainer
 
     private static string Rejection(Outcome outcome, Language t, Wording name)
     {
-        string? detail = t == Language.Portuguese && ReasonSentences.Of(outcome) is not null
-            ? ReasonMessages.Of(outcome, t)
+        string? detail = t == Language.Portuguese && ReasonSentences.Of(outcome) is { } reason
+            ? ReasonSentences.Portuguese(reason)
             : outcome.Detail;
         return t["but this was rejected because ", "mas a transação foi recusada porque "]
             + (name.Why(outcome.Code) ?? outcome.Code.ToString())

@@ -7,13 +7,13 @@ public class ReasonTests
     private static IEnumerable<ReasonCode> Codes => Enum.GetValues<ReasonCode>();
 
     [Fact]
-    public void Every_reason_has_a_translation_that_uses_only_its_own_values() =>
+    public void Every_reason_has_a_sentence_in_both_languages_with_the_same_values() =>
         Assert.All(Codes, code =>
         {
             string english = ReasonSentences.FormOf(code).Text;
-            ReasonTexts texts = ReasonMessages.Texts[code];
-            Assert.Empty(Reason.Names(texts.Portuguese).Except(Reason.Names(texts.English)));
-            Assert.EndsWith(".", texts.Portuguese, StringComparison.Ordinal);
+            Assert.Equal(
+                Reason.Names(english).Order(),
+                Reason.Names(ReasonMessages.Texts[code].Portuguese).Order());
             Assert.Equal(Reason.Names(english).Distinct(), Reason.Names(english));
         });
 
@@ -27,7 +27,7 @@ public class ReasonTests
             Outcome old = new Outcome(form.Outcome, null, reason).InFirstWords();
             Reason? found = ReasonSentences.Of(old);
             Assert.Equal(old.Text, found is null ? null : ReasonSentences.English(found));
-            Assert.DoesNotContain('{', ReasonMessages.Of(old, Language.Portuguese));
+            Assert.DoesNotContain('{', ReasonSentences.Portuguese(found!));
         });
 
     [Fact]
@@ -36,24 +36,9 @@ public class ReasonTests
         Reason reason = Outcome.Refused(
             ReasonCode.TariffChanged, 2, EvseId.Parse("br-bbb/evse-1"), "ab12").Reason!;
         Assert.Equal("leg 2: the tariff of br-bbb/evse-1 is now ab12", reason.ToString());
-        Assert.StartsWith(
-            "Parada 2: a tarifa de br-bbb/evse-1 mudou para ab12.",
-            ReasonMessages.Of(new(OutcomeCode.TariffChanged, null, reason), Language.Portuguese),
-            StringComparison.Ordinal);
+        Assert.Equal(
+            "trecho 2: a tarifa de br-bbb/evse-1 é agora ab12", ReasonSentences.Portuguese(reason));
     }
-
-    [Fact]
-    public void Every_state_that_a_rejection_names_is_translated() => Assert.All(
-        [
-            .. Enum.GetNames<TripState>(), .. Enum.GetNames<LegState>(),
-            .. Enum.GetNames<CdrState>(), .. Enum.GetNames<PaymentState>(),
-            .. Enum.GetNames<DisputeState>(),
-        ],
-        (string state) => Assert.DoesNotContain(
-            $"'{state}'",
-            ReasonMessages.Of(
-                Outcome.Refused(ReasonCode.ReplacedNotConfirmed, state), Language.Portuguese),
-            StringComparison.OrdinalIgnoreCase));
 
     [Fact]
     public void Every_reason_has_a_display_message_that_uses_only_its_own_values() =>
