@@ -36,9 +36,9 @@ test('a wrong amount', async ({ page, liar }) => {
 
 /** The page names what differs, raises the alarm, and says of nothing there that it is checked. */
 async function isCaught(page: Page, what: string): Promise<void> {
-  await expect(page.getByText(`Does not match the signed ledger: ${what}`)).toBeVisible();
+  await expect(page.getByText(new RegExp(`Does not match the signed ledger: ${what}`))).toBeVisible();
   await expect(alarm(page)).toContainText('differs from what the companies signed');
-  await expect(page.getByText(`Your browser verified ${what}`)).toHaveCount(0);
+  await expect(page.getByText(new RegExp(`Your browser verified ${what}`))).toHaveCount(0);
   await expect(page.getByText(/Your browser (confirmed|recalculated)/)).toHaveCount(0);
 }
 
@@ -81,8 +81,8 @@ test('a false state of a stop, a false amount, false prices', async ({ page, lia
     [`trips/${id}`, '/v1/trips/', /"FULFILLED"/g, '"CANCELED"', 'the status, times and amounts'],
     [`trips/${id}`, '/v1/trips/', /"total":\{"amount":/g, '$&9', 'the status, times and amounts'],
     [`sites/${site ?? ''}`, '/v1/tariffs', /"priceMicros":/g, '$&9', 'these prices'],
-    // A cap that is higher changes no sum.
-    [`bills/${bill ?? ''}`, '/v1/trips/', /"priceCap":\{"amount":/g, '$&9', 'this CDR'],
+    // A cap that is higher changes no sum. The label depends on the kind of the CDR's tariff.
+    [`bills/${bill ?? ''}`, '/v1/trips/', /"priceCap":\{"amount":/g, '$&9', '.*this CDR'],
   ] as const) {
     liar.lie = (asked, body) => asked.startsWith(path) ? body.toString().replace(truth, lie) : null;
     await page.goto('about:blank');
