@@ -10,13 +10,11 @@ export interface Resource<T> {
 
 /**
  * Loads data for as long as a component is shown. It loads again when state changes that `load`
- * reads before its first `await`, and every `periodMs` while the tab is visible. `restFactor`
- * lengthens that pause to a multiple of the time that the last load took.
+ * reads before its first `await`, and every `periodMs` while the tab is visible.
  */
 export function resource<T>(
   load: (signal: AbortSignal) => Promise<T>,
   periodMs?: number,
-  restFactor = 0,
 ): Resource<T> {
   let data = $state.raw<T>();
   let error = $state.raw<unknown>(null);
@@ -27,7 +25,6 @@ export function resource<T>(
 
   $effect(() => {
     const started = round;
-    const startedMs = performance.now();
     const stop = new AbortController();
     let timer: ReturnType<typeof setInterval> | undefined;
     const settle = (apply: () => void) => {
@@ -36,8 +33,7 @@ export function resource<T>(
       }
       apply();
       if (periodMs !== undefined) {
-        const pauseMs = Math.max(periodMs, restFactor * (performance.now() - startedMs));
-        timer = setInterval(() => document.hidden || refresh(), pauseMs);
+        timer = setInterval(() => document.hidden || refresh(), periodMs);
       }
     };
     load(stop.signal).then(

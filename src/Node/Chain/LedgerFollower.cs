@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.Ledger;
 
 namespace Tomada.Node.Chain;
@@ -14,6 +15,7 @@ internal sealed class LedgerFollower(
     Func<AppliedBlock, CancellationToken, Task> apply)
 {
     private long _height = -1;
+    private TaskCompletionSource _advanced = Signal.New();
 
     /// <summary>Creates a follower whose callbacks are synchronous.</summary>
     public LedgerFollower(
@@ -37,6 +39,18 @@ internal sealed class LedgerFollower(
         return isCaughtUp;
     }
 
+    /// <summary>Waits until it has passed on the block that is now the newest. Thread-safe.
+    /// </summary>
+    public async Task CatchUpAsync(CancellationToken ct)
+    {
+        long height = ledger.State().Height;
+        while (Volatile.Read(ref _advanced).Task is var next && Volatile.Read(ref _height) < height)
+        {
+            ledger.WakeFollowers();
+            await next.WaitAsync(ct);
+        }
+    }
+
     /// <summary>Runs until it is canceled or a callback throws. It can then be run again.</summary>
     public async Task RunAsync(CancellationToken ct)
     {
@@ -46,13 +60,13 @@ internal sealed class LedgerFollower(
             Volatile.Write(ref _height, -1);
             LedgerState state = ledger.State();
             await reset(state, ct);
-            Volatile.Write(ref _height, state.Height);
+            Advance(state.Height);
             try
             {
                 await foreach (AppliedBlock block in ledger.Follow(state.Height, ct))
                 {
                     await apply(block, ct);
-                    Volatile.Write(ref _height, block.Seal.Height);
+                    Advance(block.Seal.Height);
                 }
             }
             catch (FollowerTooSlowException)
@@ -67,4 +81,10 @@ internal sealed class LedgerFollower(
         take(value);
         return Task.CompletedTask;
     };
+
+    private void Advance(long height)
+    {
+        Volatile.Write(ref _height, height);
+        Interlocked.Exchange(ref _advanced, Signal.New()).SetResult();
+    }
 }

@@ -105,6 +105,6 @@ internal sealed class JournalEndpoints(
         await SheetDownload.SendAsync(
             context, store.DataDirectory, $"{ledger.Self}-journal-{month}{marks}",
             JournalCsv.Columns,
-            _months.ReadPages(month).SelectMany(x => x).SelectMany(csv.Rows).ToAsyncEnumerable());
+            _months.ReadPages(month).SelectMany(csv.Rows).ToAsyncEnumerable());
     }
 }

@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
@@ -29,11 +30,6 @@ internal sealed class SessionHistoryEndpoints(
     SignedValueService signedValues,
     OcpiService ocpi)
 {
-    private const long DayMs = 24 * 60 * 60 * 1_000;
-
-    /// <summary>The longest reservation horizon that any network rules allow.</summary>
-    private const long LongestHorizonMs = 366 * DayMs;
-
     private static readonly ControlParameter s_from =
         new("from", typeof(Timestamp), "Only sessions that started at or after this time.");
 
@@ -58,8 +54,9 @@ internal sealed class SessionHistoryEndpoints(
 
     private static readonly ControlParameter s_text = new(
         "text", typeof(string),
-        "Words that must all occur in a row's IDs and names. It can also be a receipt's reference, "
-        + "or an OCPI session ID, CDR ID or authorization reference.");
+        "Words that must all occur in a row's IDs and names. A session's ID needs 8 characters. "
+        + "It can also be a receipt's reference, or an OCPI session ID, CDR ID or authorization "
+        + "reference.");
 
     private static readonly ControlParameter s_ownDrivers =
         new("ownDrivers", typeof(bool), "If true, only this company's drivers, at any CPO.");
@@ -70,14 +67,14 @@ internal sealed class SessionHistoryEndpoints(
     private static readonly ControlParameter s_page =
         new("page", typeof(string), "The `next` field of the previous page.");
 
-    private static readonly ControlParameter s_limit = new(
-        "limit", typeof(int),
-        "Read fewer than 500 ad hoc sessions for each role, which is faster.");
+    private static readonly ControlParameter s_limit =
+        new("limit", typeof(int), "The most rows on a page. Default and maximum: 500.");
 
     private static readonly ControlParameter s_id =
         new("id", typeof(string), "The ID of a session, a CDR or a reservation with a fee.");
 
-    private long HorizonMs => Math.Max(ledger.State.Rules.HorizonMs, Rules.Default.HorizonMs);
+    private static readonly Dictionary<string, ChargeState> s_states =
+        Enum.GetValues<ChargeState>().ToDictionary(each => EnumNames.UpperSnake($"{each}"));
 
     public static void Map(ControlRoutes routes, Func<SessionHistoryEndpoints> self)
     {
@@ -122,89 +119,58 @@ internal sealed class SessionHistoryEndpoints(
             s_fees.Parse(context, bool.Parse, "true or false") ?? false)
         {
             Direction = Choose(context, s_direction, "in", "out", "own"),
-            State = Choose(
-                context, s_state, "CHARGING", "ENDED", "HELD", "ISSUED", "ACCEPTED", "SETTLED",
-                "DISPUTED", "CREDITED", "OWN", "FREE", "WRITTEN_OFF"),
-            Text = s_text.Text(context),
+            State = Choose(context, s_state, [.. s_states.Keys]) is { } state
+                ? s_states[state]
+                : null,
+            Text = s_text.Text(context) is { Length: > SessionHistoryLimits.TextMax } tooLong
+                ? throw ControlProblem.Invalid(
+                    s_text.Name, tooLong, $"at most {SessionHistoryLimits.TextMax} characters",
+                    $"no máximo {SessionHistoryLimits.TextMax} caracteres")
+                : s_text.Text(context),
             Named = s_text.Text(context) is { Length: >= SessionHistoryLimits.IdPrefixMin } text
-                ? ocpi.FindSessions(text, SessionHistoryLimits.RecordsPerPage)
+                ? ocpi.FindSessions(text, SessionHistoryLimits.RowsPerPage)
                 : [],
             IsOwnDrivers = s_ownDrivers.Flag(context),
         };
 
-    private Task<SessionHistoryAnswer> ListAsync(HttpContext context) => ReadPageAsync(
-        context,
-        s_page.Parse(context, SessionCursor.Parse, "the `next` field of a page")
-            ?? SessionCursor.First,
-        isThorough: false);
+    private Task<SessionSources> ReadSourcesAsync(HttpContext context) =>
+        histories.ReadAsync(drivers.Records.In, context.RequestAborted);
 
-    private async Task<SessionTotalsAnswer> SumAsync(HttpContext context)
+    private async Task<SessionHistoryAnswer> ListAsync(HttpContext context)
     {
-        CancellationToken ct = context.RequestAborted;
-        SessionSources records = await histories.ReadAsync(drivers.Records.In, ct);
-        if (await SessionTotals.ReadAsync(keeper, records, ReadQuery(context), ct) is { } booked)
-        {
-            return booked;
-        }
-
-        SessionTotalsAnswer sum = SessionTotals.None;
-        for (SessionCursor at = SessionCursor.First; !at.IsEnd;)
-        {
-            SessionHistoryAnswer page = await ReadPageAsync(context, at, isThorough: false);
-            sum = SessionTotals.Add(sum, page, ledger.Self);
-            at = page.Next is null ? default : SessionCursor.Parse(page.Next);
-        }
-
-        return sum;
+        const int max = SessionHistoryLimits.RowsPerPage;
+        int limit = (int)Math.Clamp(s_limit.Number(context) ?? max, 1, max);
+        SessionCursor after =
+            s_page.Parse(context, SessionCursor.Parse, "the `next` field of a page")
+            ?? SessionCursor.First;
+        SessionSources sources = await ReadSourcesAsync(context);
+        SessionHistory history = await SessionHistory.OpenAsync(
+            keeper, sources, ReadQuery(context), context.RequestAborted);
+        (ListedCharge[] rows, SessionCursor? next) = history.Read(after, limit);
+        return new(
+            Array.ConvertAll(rows, new SessionDescriber(sources).Describe), history.IsComplete,
+            next?.ToString());
     }
+
+    private async Task<SessionTotalsAnswer> SumAsync(HttpContext context) =>
+        await SessionTotals.ReadAsync(
+            keeper, await ReadSourcesAsync(context), ReadQuery(context), context.RequestAborted);
 
     private Task<SessionDetailAnswer> FindAsync(HttpContext context) => histories.ReadAsync(
         history => Find(history, s_id.Text(context) ?? ""), context.RequestAborted);
 
-    private Task<SessionHistoryAnswer> ReadPageAsync(
-        HttpContext context, SessionCursor page, bool isThorough)
-    {
-        SessionQuery query = ReadQuery(context);
-        const int max = SessionHistoryLimits.RecordsPerPage;
-        int limit = (int)Math.Clamp(s_limit.Number(context) ?? max, 1, max);
-        return histories.ReadAsync(
-            history => new SessionHistory(drivers.Records.In(history), query)
-            {
-                Limit = limit,
-                IsThorough = isThorough || query.Driver is not null,
-            }.Read(page, isThorough ? LongestHorizonMs : HorizonMs),
-            context.RequestAborted);
-    }
-
-    /// <summary>Searches further back than the list, because bills are made from the file.
-    /// </summary>
+    /// <summary>Waits until everything is booked, because bills are made from the file.</summary>
     private async Task SendFileAsync(HttpContext context)
     {
-        SessionHistoryAnswer page =
-            await ReadPageAsync(context, SessionCursor.First, isThorough: true);
+        SessionSources sources = await ReadSourcesAsync(context);
+        SessionHistory history = await SessionHistory.OpenAsync(
+            keeper, sources, ReadQuery(context), context.RequestAborted, int.MaxValue);
         await SheetDownload.SendAsync(
             context, store.DataDirectory,
-            $"{ledger.Self}-sessions{(page.Complete ? "" : "-incomplete")}", SessionCsv.Columns,
-            ReadRowsAsync());
-
-        async IAsyncEnumerable<object?[]> ReadRowsAsync()
-        {
-            while (true)
-            {
-                foreach (SessionRowAnswer row in page.Items)
-                {
-                    yield return SessionCsv.Row(row, ledger.Self);
-                }
-
-                if (page.Next is null)
-                {
-                    yield break;
-                }
-
-                page = await ReadPageAsync(
-                    context, SessionCursor.Parse(page.Next), isThorough: true);
-            }
-        }
+            $"{ledger.Self}-sessions{(history.IsComplete ? "" : "-incomplete")}",
+            SessionCsv.Columns,
+            history.ReadAll().Select(new SessionDescriber(sources).DescribeWithoutCard)
+                .Select(row => SessionCsv.Row(row, ledger.Self)).ToAsyncEnumerable());
     }
 
     private SessionDetailAnswer Find(HistoryView history, string id)

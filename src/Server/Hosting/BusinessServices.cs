@@ -238,7 +238,10 @@ internal sealed class BusinessServices : IAsyncDisposable
         ILogger logger = _options.Logs.CreateLogger<DeviceHandlers>();
         new ClearingHandler(Ledger, logger, Emsp, SignedValues).AddWorkers(Tasks);
         ArchivedCharges archived = new(Ledger, logger, Emsp, SignedValues);
-        Tasks.Add(new ArchiveFollower(Ledger, Store, archived.TakeAsync).CreateWorker());
+        Tasks.Add(new ArchiveFollower(Ledger, Store, TakeAsync).CreateWorker());
+
+        Task TakeAsync(BatchContent batch, CancellationToken ct) =>
+            Task.WhenAll(archived.TakeAsync(batch, ct), Keeper.TakeAsync(batch, ct));
     }
 
     private async Task StartCpoAsync(CpoStore sessions)
@@ -282,7 +285,7 @@ internal sealed class BusinessServices : IAsyncDisposable
     {
         // A simulated company that serves no devices has no cars.
         Records = new SessionRecords(
-            Ledger.Self, new DeviceStore(Store), car => Devices?.Registry.Names.Of(car),
+            Ledger.Self, new DeviceStore(Store), () => Devices?.Registry.Names,
             car => Devices?.Timeline.TripsOf(car) ?? [], Emsp, Cpo.Store, Store.Gaps);
         Keeper = new Bookkeeper(
             Ledger, Emsp.Bills,

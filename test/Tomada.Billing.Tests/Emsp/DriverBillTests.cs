@@ -116,7 +116,8 @@ public sealed class DriverBillTests : IAsyncDisposable
             Assert.All(own.Skip(1), each => Assert.Equal(own[0].Id, each.Corrects));
         }
 
-        Assert.Equal([Brl(lines.Sum(x => (x.Net + x.Tax).Amount))], Sum(new()).Billed);
+        Assert.Equal(
+            [Brl(lines.Sum(x => (x.Net + x.Tax).Amount))], (await SumAsync(new())).Billed);
     }
 
     [Theory]
@@ -309,13 +310,13 @@ public sealed class DriverBillTests : IAsyncDisposable
         await _world.ProgressAsync(await _world.VoucherAsync(), 100);
         await FollowAsync();
 
-        SessionTotalsAnswer all = Sum(new() { Direction = "out", IsOwnDrivers = true });
+        SessionTotalsAnswer all = await SumAsync(new() { Direction = "out", IsOwnDrivers = true });
         Assert.Equal((3, 1), (all.Sessions, all.Estimates));
         Assert.Equal(
             (Brl(3_000), Brl(2_500), Brl(400)), (all.Billed[0], all.Payable[0], all.Margin[0]));
-        Assert.Equal([Brl(600)], Sum(new() { Text = "BÍA two" }).Billed);
-        Assert.Equal([Brl(600)], Sum(new() { State = "CREDITED" }).Billed);
-        Assert.Equal(0, Sum(new() { Direction = "in" }).Sessions);
+        Assert.Equal([Brl(600)], (await SumAsync(new() { Text = "BÍA two" })).Billed);
+        Assert.Equal([Brl(600)], (await SumAsync(new() { State = ChargeState.Credited })).Billed);
+        Assert.Equal(0, (await SumAsync(new() { Direction = "in" })).Sessions);
     }
 
     [Fact]
@@ -403,8 +404,8 @@ public sealed class DriverBillTests : IAsyncDisposable
         if (Submit(Home, new DisputeCdr(sold.Id, DisputeReason.OtherSide, Digest.Zero, admitted)))
         {
             await FollowAsync();
-            Assert.Equal(
-                [Brl(sold.Owed)], Sum(new() { Text = $"{sold.Id}", State = "DISPUTED" }).Payable);
+            SessionQuery disputed = new() { Text = $"{sold.Id}", State = ChargeState.Disputed };
+            Assert.Equal([Brl(sold.Owed)], (await SumAsync(disputed)).Payable);
             Assert.True(isCredited
                 ? Submit(Owner, new CreditCdr(sold.Id))
                 : Submit(Home, new WithdrawDispute(sold.Id)));
@@ -499,8 +500,8 @@ public sealed class DriverBillTests : IAsyncDisposable
         return string.Concat(Bills.List(month).Select(BillCsv.Row).Select(CsvSheet.Row));
     }
 
-    private SessionTotalsAnswer Sum(SessionQuery query) => SessionTotals.Add(
-        SessionTotals.None, new SessionHistory(Sources, query).Read(SessionCursor.First, 0), Home);
+    private async Task<SessionTotalsAnswer> SumAsync(SessionQuery query) =>
+        (await SessionHistory.OpenAsync(Keeper, Sources, query, Stop)).Sum();
 
     /// <summary>The test's own record of a charge, with what remains of its list price.</summary>
     private sealed record Sold(string Driver, int Percent, ReportCharge? Report)

@@ -262,7 +262,7 @@ public sealed class RetailTests : IAsyncDisposable
         SessionRowAnswer[] rows = List(
             new(ledger.State, index), new(at, new(at.UnixMs + 1), Driver: "ana"), named);
 
-        Assert.Equal((expected, days == 0 ? 1 : 0), (named.Count, rows.Length));
+        Assert.Equal((expected, days == 0 ? 1 : 0), (named.Distinct().Count(), rows.Length));
     }
 
     [Fact]
@@ -354,7 +354,13 @@ public sealed class RetailTests : IAsyncDisposable
                 return null;
             },
         };
-        return new SessionHistory(sources, query).Read(SessionCursor.First, 0).Items;
+        Timestamp end = _world.Now.Plus(TimeSpan.FromDays(1));
+        return
+        [
+            .. DriverCharges
+                .List(sources, query.Driver!, query.From ?? default, query.Until ?? end, 100)
+                .Select(new SessionDescriber(sources).Describe),
+        ];
     }
 
     private Money CostOf(SignedVoucher voucher) =>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Tomada.Api.Control;
 using Tomada.Billing.Tests.World;
 using Tomada.Charging;
 using Tomada.DeviceApi;
@@ -74,10 +73,10 @@ public sealed class DataLossTests : IAsyncDisposable
         Sale[] kept =
             [.. _sales.Where(x => x.Payer == Payer.Member || x.At < backupAt || x.At > lostAt)];
         await AssertBookedOnceAsync(kept);
-        Assert.All(_sales.Except(kept), each => Assert.False(IsCompleteAround(each)));
-        Assert.True(IsCompleteAround(_sales[^1]));
+        Assert.True(await IsCompleteAroundAsync(_sales[^1]));
         foreach (Sale lost in _sales.Except(kept))
         {
+            Assert.False(await IsCompleteAroundAsync(lost));
             await AssertEveryReaderWarnsAsync(lost);
         }
 
@@ -230,9 +229,8 @@ public sealed class DataLossTests : IAsyncDisposable
         }
 
         Assert.Equal(sales.Select(each => each.Kwh * 1_000L), booked.Order());
-        SessionHistoryAnswer list =
-            new SessionHistory(_world.SourcesOf(CpoId), new()).Read(SessionCursor.First, 0);
-        Assert.Equal(booked.Order(), list.Items.Select(each => each.EnergyWh).Order());
+        SessionHistory list = await _world.SearchAsync(CpoId, new());
+        Assert.Equal(booked.Order(), list.ReadAll().Select(each => each.EnergyWh).Order());
 
         // A kWh costs 2.50 with tax. A member owes that, whatever its own driver pays.
         long cents = sales.Sum(x => x.Kwh * 250 * (x.Payer == Payer.Member ? 100 : (int)x.Payer));
@@ -254,10 +252,8 @@ public sealed class DataLossTests : IAsyncDisposable
         Assert.True(lacksBefore > lost.At);
     }
 
-    private bool IsCompleteAround(Sale sale) => new SessionHistory(
-            _world.SourcesOf(CpoId),
-            new() { From = sale.At, Until = sale.At.Plus(TimeSpan.FromMinutes(1)) })
-        .Read(SessionCursor.First, 0).Complete;
+    private async Task<bool> IsCompleteAroundAsync(Sale sale) => (await _world.SearchAsync(
+        CpoId, new(sale.At, sale.At.Plus(TimeSpan.FromMinutes(1))))).IsComplete;
 
     private sealed record Sale(Payer Payer, int Kwh, Timestamp At, LegId Leg);
 }

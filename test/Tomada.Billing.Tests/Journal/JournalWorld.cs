@@ -29,7 +29,7 @@ internal enum Payer
 /// A CPO with every kind of payer, and the eMSP of its member. A kWh costs 2.00 and a no-show 4.00,
 /// plus 25% tax. Days are those of São Paulo, and the clock starts on 23 November.
 /// </summary>
-internal sealed class JournalWorld : IAsyncDisposable
+internal sealed class JournalWorld(int? archiveThreshold = null) : IAsyncDisposable
 {
     private static readonly OcpiTariff s_tariff = new(
         Currency.Brl, TaxIncluded.No,
@@ -49,6 +49,7 @@ internal sealed class JournalWorld : IAsyncDisposable
         {
             PeriodTimeZone = "America/Sao_Paulo",
             HeartbeatMs = 366L * 24 * 60 * 60 * 1_000,
+            ArchiveThreshold = archiveThreshold ?? Rules.Default.ArchiveThreshold,
         });
 
     public Timestamp Now => Network.Ledger.Now();
@@ -155,11 +156,12 @@ internal sealed class JournalWorld : IAsyncDisposable
     /// </summary>
     public async Task<SessionTotalsAnswer[]> SumAsync(CompanyId company, SessionQuery query) =>
     [
-        (await SessionTotals.ReadAsync(KeeperOf(company), SourcesOf(company), query, Stop))!,
-        SessionTotals.Add(
-            SessionTotals.None,
-            new SessionHistory(SourcesOf(company), query).Read(SessionCursor.First, 0), company),
+        await SessionTotals.ReadAsync(KeeperOf(company), SourcesOf(company), query, Stop),
+        (await SearchAsync(company, query)).Sum(),
     ];
+
+    public Task<SessionHistory> SearchAsync(CompanyId company, SessionQuery query) =>
+        SessionHistory.OpenAsync(KeeperOf(company), SourcesOf(company), query, Stop);
 
     /// <summary>Returns the rows of a month's file, by the headings of their columns.</summary>
     public async Task<List<Dictionary<string, string>>> ExportAsync(
@@ -171,8 +173,7 @@ internal sealed class JournalWorld : IAsyncDisposable
             SourcesOf(company), new(new InvoiceArchive(Network.NodeOf(company).Folder)), []);
         return
         [
-            .. from line in months.ReadPages(month).SelectMany(page => page)
-               from row in csv.Rows(line)
+            .. from row in months.ReadPages(month).SelectMany(csv.Rows)
                select JournalCsv.Columns.Zip(CsvSheet.Row(row).TrimEnd().Split(',')).ToDictionary(),
         ];
     }

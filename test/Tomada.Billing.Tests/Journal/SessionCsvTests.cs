@@ -22,8 +22,8 @@ public sealed class SessionCsvTests : IAsyncDisposable
             rows => rows.Parties.SetReverseCharge(CompanyId.Parse("fr-080"), isReverseCharged));
         await _world.ChargeAsync(Payer.Partner, 2);
 
-        SessionRowAnswer row = Assert.Single(
-            new SessionHistory(_world.SourcesOf(CpoId), new()).Read(SessionCursor.First, 0).Items);
+        SessionRowAnswer row = new SessionDescriber(_world.SourcesOf(CpoId))
+            .Describe(Assert.Single((await _world.SearchAsync(CpoId, new())).ReadAll()));
 
         Assert.Contains($",Partner,{amounts},", CsvSheet.Row(SessionCsv.Row(row, CpoId)));
     }

@@ -15,7 +15,8 @@ public enum ChargeType
     Payment = 6,
 }
 
-/// <summary>The state of a charge, as the session list names it.</summary>
+/// <summary>The state of a charge, as the session list names it. The numbers are stored.
+/// </summary>
 public enum ChargeState
 {
     Charging = 1,
@@ -67,6 +68,9 @@ public sealed record CompanyCharge(
     /// <summary>The period that netted it, or its first part.</summary>
     public int? Period { get; init; }
 
+    /// <summary>The period that will net it, if the ledger has named one.</summary>
+    public int? DueIn { get; init; }
+
     /// <summary>The whole list price by tax rate; empty if the rates are unknown.</summary>
     public ImmutableArray<TaxPart> List { get; init; } = [];
 
@@ -85,11 +89,13 @@ public sealed record CompanyCharge(
 
     public bool IsSession => Type is ChargeType.Reserved or ChargeType.AdHoc;
 
-    public bool IsEstimate =>
-        Status is ChargeState.Charging or ChargeState.Ended or ChargeState.Held;
+    public bool IsEstimate => IsEstimated(Status);
 
     /// <summary>What one member owes the other.</summary>
     public Money? Owed => ReverseChargedTax is { } tax ? Remaining - tax : Remaining;
+
+    public static bool IsEstimated(ChargeState state) =>
+        state is ChargeState.Charging or ChargeState.Ended or ChargeState.Held;
 
     /// <param name="cdr">The CDR.</param>
     /// <param name="price">Its breakdown under an OCPI tariff.</param>
@@ -113,6 +119,7 @@ public sealed record CompanyCharge(
             ReverseChargedTax = cdr.ReverseChargedTax,
             RecordedAt = cdr.IssuedAt,
             Period = cdr.SettledIn ?? dispute?.ChargedIn,
+            DueIn = cdr.DueIn,
 
             // A driver pays tax also under reverse charge.
             List = TaxSplit.Of(

@@ -43,13 +43,11 @@ public readonly record struct JournalSum(
         : Of(line, line.Item);
 
     /// <summary>Returns what a charge adds besides its amounts.</summary>
-    public static IEnumerable<JournalSum> Count(CompanyCharge charge, ChargeRole role)
+    public static IEnumerable<JournalSum> Count(ListedCharge charge)
     {
-        JournalSum one =
-            new(SumKind.Sessions, charge.StartedAt.UnixMs / SlotMs, role, charge.Type, "", 1);
-
-        // A duplicate is written off without energy.
-        if (charge is { IsSession: true } and not { Status: ChargeState.WrittenOff, EnergyWh: 0 })
+        JournalSum one = new(
+            SumKind.Sessions, charge.StartedAt.UnixMs / SlotMs, charge.Role, charge.Type, "", 1);
+        if (charge.IsSession)
         {
             yield return one;
             yield return one with { Kind = SumKind.EnergyWh, Value = charge.EnergyWh };
@@ -64,7 +62,7 @@ public readonly record struct JournalSum(
         {
             yield return one with { Kind = SumKind.Estimates };
         }
-        else if (charge is { Plan: not null, Retail.Margin: var margin })
+        else if (charge.Retail is { Margin: var margin })
         {
             yield return one.For(SumKind.Margin, margin);
         }

@@ -88,10 +88,10 @@ public sealed record RetailAnswer(
     string Plan, Money EnergyNet, Money Net, Money Tax, Money Total, Money Margin,
     Money? OriginalTotal);
 
-/// <summary>A page of the company's sessions. Rows are not ordered across pages.</summary>
-/// <param name="Items">The sessions. A page can be empty even if more pages follow.</param>
-/// <param name="Complete">False if this node's history does not reach back to the first block, or
-/// if it has lost data of this time.</param>
+/// <summary>A page of the company's sessions, the latest start first.</summary>
+/// <param name="Items">The sessions.</param>
+/// <param name="Complete">False if this node's history does not reach back to the first block, if
+/// it has lost data of this time, or while it lists earlier sessions after an upgrade.</param>
 /// <param name="Next">The value of `page` for the next page; null on the last page.</param>
 public sealed record SessionHistoryAnswer(SessionRowAnswer[] Items, bool Complete, string? Next);
 

@@ -51,7 +51,9 @@ internal static class Databases
         {
             WriterSettings = Erases,
             HoldsDrivers = true,
-            ReaderSettings = SmallCache,
+
+            // A search of the sessions has a temporary table that names drivers.
+            ReaderSettings = SmallCache + "PRAGMA temp_store = MEMORY;",
         };
 
     public static DatabaseSpec Cards { get; } =

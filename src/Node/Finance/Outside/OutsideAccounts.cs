@@ -7,7 +7,6 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
-using Tomada.Node.Sessions;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Banks.Matching;
@@ -293,7 +292,7 @@ internal sealed class OutsideAccounts(
 
     private IEnumerable<StatementLine> ReadLines(int period)
     {
-        const int size = SessionHistoryLimits.RecordsPerPage;
+        const int size = JournalLimits.PageSize;
         ILookup<int, Timestamp?> closedAt = emsp.Bills.Read(rows => rows.Outside.ListDebts())
             .ToLookup(each => each.Period, each => each.ClosedAt);
         long after = 0;

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 
 namespace Tomada.Node.Sqlite;
@@ -81,6 +82,13 @@ public static class Query
         {
         }
     }
+
+    /// <summary>Returns the subquery for a parameter from <see cref="ToList"/>.</summary>
+    public static string ListAt(int parameter) => $"(SELECT value FROM json_each(?{parameter}))";
+
+    /// <summary>Returns the value of a parameter that holds a list.</summary>
+    public static string ToList(IEnumerable<string> items) =>
+        new JsonArray([.. items.Select(each => JsonValue.Create(each))]).ToJsonString();
 
     /// <summary>A column that holds bytes.</summary>
     public static byte[] Blob(this SqliteDataReader reader, int column) =>

@@ -38,6 +38,11 @@ internal sealed class CardLookup(
     public OwnCardAnswer? Describe(long number, bool showsId) =>
         own.List(CardFilter.OfNumber(number), 0, 1, showsId).SingleOrDefault();
 
+    public IEnumerable<long> FindByName(string word) =>
+        from card in own.List(CardFilter.OfPossibleName(word), 0, int.MaxValue, showsIds: false)
+        where SearchText.Fold(card.Label ?? card.Id).Contains(word, StringComparison.Ordinal)
+        select card.Number;
+
     public OwnCard? Resolve(CompanyId owner, string alias)
     {
         if (CardAliases.FromText(alias) is not { } bytes)

@@ -86,6 +86,9 @@ internal interface ICards
     /// <summary>Finds an own card by its number. Returns null if it was removed.</summary>
     OwnCardAnswer? Describe(long number, bool showsId) => null;
 
+    /// <summary>Finds the own cards whose folded <see cref="NameOf"/> contains a word.</summary>
+    IEnumerable<long> FindByName(string word) => [];
+
     /// <summary>Returns an own card's label, or else its masked ID.</summary>
     string? NameOf(long? number) =>
         number is { } n && Describe(n, showsId: false) is { } card ? card.Label ?? card.Id : null;

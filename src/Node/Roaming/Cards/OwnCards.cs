@@ -212,6 +212,12 @@ internal sealed record CardFilter(string Condition, object Value)
     public static CardFilter OfMask(string mask) =>
         new("'****' || substr(id, length(id) + 1 - min(4, length(id) / 4)) = upper(?1)", mask);
 
+    /// <summary>Scans for the cards whose label or ID may contain a folded word.</summary>
+    public static CardFilter OfPossibleName(string word) => new(
+        "(instr(lower(label), ?1) OR length(label) < octet_length(label) "
+            + "OR instr(lower(substr(id, -4)), ltrim(?1, '*')))",
+        word);
+
     /// <summary>Scans all labels, and ignores the case of ASCII letters.</summary>
     public static CardFilter OfLabelPart(string part) =>
         new("instr(lower(label), lower(?1)) > 0", part);

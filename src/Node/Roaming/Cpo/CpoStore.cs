@@ -18,15 +18,7 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <param name="Until">The start is before this.</param>
 internal sealed record SessionFilter(
     CpoState? State = null, bool NeedsReview = false, CompanyId? Home = null, EvseId? Evse = null,
-    Timestamp? From = null, Timestamp? Until = null)
-{
-    public ActiveSince? Active { get; init; }
-}
-
-/// <summary>Selects the sessions that are open, or have started or changed since a time.</summary>
-/// <param name="Ledger">That time on the ledger's clock.</param>
-/// <param name="WallMs">That time on the wall clock, in Unix ms.</param>
-internal readonly record struct ActiveSince(Timestamp Ledger, long WallMs);
+    Timestamp? From = null, Timestamp? Until = null);
 
 /// <summary>A finished session's place in the order of changes.</summary>
 internal readonly record struct ChangePlace(long Ms, long Sequence);

@@ -30,16 +30,15 @@ internal static class SessionSearch
 
         List<long> SelectByDay(string index) => DayIndex.Find(
             connection, "cpo_sessions", from, until, limit,
-            (day, above) => Select($"INDEXED BY {index} AND {DayIndex.Day} = ?11", above, day));
+            (day, above) => Select($"INDEXED BY {index} AND {DayIndex.Day} = ?9", above, day));
 
         List<long> Select(string source, long above = 0, long day = 0) => connection.Select(
             $"SELECT sequence FROM cpo_sessions {source} AND sequence < ?1 AND sequence > ?8 "
             + (filter.NeedsReview ? "AND needs_review = 1 " : "")
             + "AND ?2 IN (0, state) AND ?3 IN ('', home) AND ?4 IN ('', evse) "
-            + "AND (started_ms >= ?9 OR changed_ms >= ?10 OR is_open) "
             + "AND started_ms >= ?5 AND started_ms < ?6 ORDER BY sequence DESC LIMIT ?7",
             row => row.GetInt64(0),
             before, (int)(filter.State ?? 0), $"{filter.Home}", $"{filter.Evse}", from, until,
-            limit, above, filter.Active?.Ledger.UnixMs ?? from, filter.Active?.WallMs ?? 0, day);
+            limit, above, day);
     }
 }

@@ -207,8 +207,13 @@ internal sealed partial class EmspService : IAsyncDisposable
         rows.OpenOfDriver(driver, _ledger.Now()).Exists(each => each.HasStarted));
 
     /// <summary>Removes the driver from all sessions, and returns whether there were any.</summary>
-    public Task<bool> ForgetAsync(string driver, CancellationToken ct) =>
-        _store.WriteAsync(rows => rows.Forget(driver) > 0, ct);
+    public async Task<bool> ForgetAsync(string driver, CancellationToken ct)
+    {
+        int count = 0;
+        await Bills.StepAsync(
+            async () => count = await _store.WriteAsync(rows => rows.Forget(driver), ct), ct);
+        return count > 0;
+    }
 
     /// <inheritdoc cref="EmspStore.PurgeAsync"/>
     public Task<string?> PurgeAsync() => _store.PurgeAsync();

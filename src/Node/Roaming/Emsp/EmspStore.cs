@@ -37,7 +37,7 @@ internal sealed class EmspStore : IDisposable
             SessionRows.Schema, SessionRows.BackendChanges, TermsRows.Schema, PlanRows.Schema,
             BillRows.Schema, SessionRows.Days, SessionRows.AdHoc,
             OutsidePartyRows.Schema + OutsideLineRows.Schema, OutsideLineRows.PaidByHand,
-            JournalRows.Schema, OutsidePartyRows.TaxTreatment, BillRows.Repeats);
+            JournalRows.Schema, OutsidePartyRows.TaxTreatment, BillRows.Repeats, ListRows.Schema);
 
     /// <inheritdoc cref="WriteQueue.Closed"/>
     public Task Closed => _writes.Closed;

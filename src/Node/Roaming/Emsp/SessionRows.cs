@@ -54,6 +54,8 @@ internal sealed class SessionRows(
     private const string Select =
         "SELECT number, leg, driver, request, bytes, sha256 FROM sessions";
 
+    public SqliteConnection Connection => connection;
+
     public TermsRows Terms => new(connection);
 
     public PlanRows Plans => new(connection);
@@ -223,10 +225,14 @@ internal sealed class SessionRows(
         Plans.Forget(driver) + Bills.Forget(driver) + connection.Execute(
             "UPDATE sessions SET driver = NULL, request = NULL WHERE driver = ?1", driver);
 
-    public void Prune(Timestamp now) => connection.Execute(
-        "DELETE FROM sessions WHERE number IN "
-            + "(SELECT number FROM sessions WHERE keep_until_ms < ?1 LIMIT ?2)",
-        now.UnixMs, EmspLimits.PruneMax);
+    public void Prune(Timestamp now)
+    {
+        Bills.Listed.Prune(now);
+        connection.Execute(
+            "DELETE FROM sessions WHERE number IN "
+                + "(SELECT number FROM sessions WHERE keep_until_ms < ?1 LIMIT ?2)",
+            now.UnixMs, EmspLimits.PruneMax);
+    }
 
     public void KeepTariff(Digest hash, TariffContent tariff)
     {

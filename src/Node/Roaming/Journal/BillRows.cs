@@ -50,6 +50,8 @@ internal sealed class BillRows(SqliteConnection connection)
 
     public OutsideLineRows Outside => new(connection);
 
+    public ListRows Listed => new(connection);
+
     /// <summary>Marks a leg. A change that is not booked yet keeps its time.</summary>
     /// <param name="leg">The leg.</param>
     /// <param name="now">The ledger's time.</param>
@@ -59,7 +61,10 @@ internal sealed class BillRows(SqliteConnection connection)
     {
         BillMark? old = FindMark(leg);
         bool keepsTime = old is { Tries: 0 } || (old is { Since: null } && !isChange);
-        Renew(leg, keepsTime ? old!.Since : now, 0);
+        connection.Execute("DELETE FROM bill_marks WHERE leg = ?1", $"{leg}");
+        connection.Execute(
+            "INSERT INTO bill_marks VALUES (NULL, ?1, ?2, 0, 0)",
+            $"{leg}", OrNull((keepsTime ? old!.Since : now)?.UnixMs));
     }
 
     public BillMark? FindMark(LegId leg) =>
@@ -136,28 +141,7 @@ internal sealed class BillRows(SqliteConnection connection)
     public int AddCompared(int period) =>
         connection.Execute("INSERT OR IGNORE INTO bill_periods VALUES (?1)", period);
 
-    /// <summary>Removes a driver from all lines. Call it while the sessions still name them.
-    /// </summary>
-    public int Forget(string driver)
-    {
-        // A line that is being priced right now must not bring the name back.
-        foreach (BillMark mark in connection.Select(
-            SelectMarks + " WHERE leg IN (SELECT leg FROM sessions WHERE driver = ?1)",
-            ReadMark, driver))
-        {
-            Renew(mark.Leg, mark.Since, mark.Tries);
-        }
-
-        return Journal.Forget(driver);
-    }
-
-    private void Renew(LegId leg, Timestamp? since, int tries)
-    {
-        connection.Execute("DELETE FROM bill_marks WHERE leg = ?1", $"{leg}");
-        connection.Execute(
-            "INSERT INTO bill_marks VALUES (NULL, ?1, ?2, ?3, 0)",
-            $"{leg}", OrNull(since?.UnixMs), tries);
-    }
+    public int Forget(string driver) => Journal.Forget(driver) + Listed.Forget(driver);
 
     private static object OrNull(object? value) => value ?? DBNull.Value;
 

@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Threading.Channels;
+using Microsoft.Data.Sqlite;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -11,6 +13,22 @@ namespace Tomada.Node.Roaming.Journal;
 internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
 {
     private readonly ConcurrentDictionary<Digest, bool> _passedOn = [];
+    private readonly Channel<bool> _turn = Channel.CreateBounded<bool>(1);
+
+    /// <summary>Runs one step at a time. A step reads records and then writes, so another one at
+    /// the same time could bring back older amounts, or a driver who was erased.</summary>
+    public async Task StepAsync(Func<Task> step, CancellationToken ct)
+    {
+        await _turn.Writer.WriteAsync(true, ct);
+        try
+        {
+            await step();
+        }
+        finally
+        {
+            _turn.Reader.TryRead(out _);
+        }
+    }
 
     /// <summary>
     /// Applies the credits outside the ledger to the drivers' bills and to the CPO's revenue. Call
@@ -67,6 +85,10 @@ internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
     }
 
     public T Read<T>(Func<BillRows, T> query) => store.Read(rows => query(rows.Bills));
+
+    /// <summary>Runs queries on <see cref="ListRows"/>.</summary>
+    public T Query<T>(Func<SqliteConnection, T> query) =>
+        store.Read(rows => query(rows.Connection));
 
     public Task<T> WriteAsync<T>(Func<BillRows, T> change, CancellationToken ct) =>
         store.WriteAsync(rows => change(rows.Bills), ct);

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Threading.Channels;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -24,18 +23,19 @@ internal sealed class Bookkeeper(
     Func<IEnumerable<AgreementBook>> agreements)
 {
     private const int PageSize = JournalLimits.PageSize;
-    private const string ScanBelow = "scan-below";
-    private const string ScanReason = "scan-reason";
-    private const string SessionMs = "session-ms";
-    private const string SessionSequence = "session-sequence";
+
+    // Earlier releases had other names, and no session list. So an upgrade reads everything again.
+    private const string ScanBelow = "listed-below";
+    private const string ScanReason = "listed-reason";
+    private const string SessionMs = "listed-ms";
+    private const string SessionSequence = "listed-sequence";
     private const string Settled = "settled";
 
     // These have the height of the newest change. After a crash, the state names them again.
     private readonly ConcurrentDictionary<LegId, long> _changed = [];
     private readonly ConcurrentDictionary<(JournalAccount, string), Money> _settled = [];
 
-    // It holds an item during a step, so that no step writes older amounts after newer ones.
-    private readonly Channel<bool> _turn = Channel.CreateBounded<bool>(1);
+    private LedgerFollower? _follower;
 
     // A period can leave the state in the block after its last payment.
     private volatile int _firstUnpaidPeriod = 1;
@@ -47,8 +47,8 @@ internal sealed class Bookkeeper(
 
     public void AddWorkers(Supervisor tasks)
     {
-        LedgerFollower follower = new(ledger, Take, Take);
-        tasks.Add(Worker.Loop("journal feed", follower.RunAsync, follower.CheckCaughtUp));
+        _follower = new(ledger, Take, Take);
+        tasks.Add(Worker.Loop("journal feed", _follower.RunAsync, _follower.CheckCaughtUp));
         tasks.Add(Worker.Every(
             "journal", JournalLimits.BookingInterval, ct => CatchUpAsync(ct), SaleBooking.Retry));
     }
@@ -62,11 +62,20 @@ internal sealed class Bookkeeper(
 
     public void Take(AppliedBlock block) => Note(block.After, block.Charges);
 
+    /// <summary>Books archived charges, which no state names again after a crash or an outage.
+    /// </summary>
+    public Task TakeAsync(BatchContent batch, CancellationToken ct)
+    {
+        ArchivedRecord[] records = [.. batch.Records.Select((_, at) => batch.Read(at))];
+        return BookAsync(records.SelectMany(x => x.Cdrs), records.SelectMany(x => x.Broken), ct);
+    }
+
     /// <summary>Books all changes, and returns whether the journal is now complete.</summary>
     /// <param name="ct">Cancels the work between two writes.</param>
     /// <param name="pagesMax">The most pages to read from each source.</param>
     public async Task<bool> CatchUpAsync(CancellationToken ct, int pagesMax = int.MaxValue)
     {
+        await (_follower?.CatchUpAsync(ct) ?? Task.CompletedTask);
         bool isComplete = await ScanAsync(pagesMax, ct) & await CountSessionsAsync(pagesMax, ct);
         if (pagesMax == int.MaxValue)
         {
@@ -75,7 +84,7 @@ internal sealed class Bookkeeper(
         }
 
         isComplete &= await BookMarksAsync(ct, pagesMax) & await BookChangedAsync(pagesMax, ct);
-        await StepAsync(() => BookSettlementsAsync(ct), ct);
+        await store.StepAsync(() => BookSettlementsAsync(ct), ct);
         return isComplete;
     }
 
@@ -98,7 +107,7 @@ internal sealed class Bookkeeper(
         for (int pages = 0; pages < pagesMax; pages++)
         {
             long after = marks.LastOrDefault()?.Number ?? 0;
-            await StepAsync(() => BookAfterAsync(after), ct);
+            await store.StepAsync(() => BookAfterAsync(after), ct);
             if (marks.Count < PageSize && !WasAnyRenewed(marks))
             {
                 return true;
@@ -120,26 +129,13 @@ internal sealed class Bookkeeper(
     private static long ReasonOf(SessionSources records) =>
         (2 * (records.Loss.Id ?? 0)) + (records.IsComplete ? 1 : 0);
 
-    private async Task StepAsync(Func<Task> step, CancellationToken ct)
-    {
-        await _turn.Writer.WriteAsync(true, ct);
-        try
-        {
-            await step();
-        }
-        finally
-        {
-            _turn.Reader.TryRead(out _);
-        }
-    }
-
     private async Task<bool> BookChangedAsync(int pagesMax, CancellationToken ct)
     {
         // Legs that change meanwhile must not keep the loop running.
         int needed = (_changed.Count + PageSize - 1) / PageSize;
         for (int pages = 0; pages < Math.Min(needed, pagesMax); pages++)
         {
-            await StepAsync(BookSomeAsync, ct);
+            await store.StepAsync(BookSomeAsync, ct);
         }
 
         return needed <= pagesMax;
@@ -181,13 +177,34 @@ internal sealed class Bookkeeper(
         return WriteAsync([.. legs.Distinct().Select(leg => booking.Prepare(leg))], ct);
     }
 
-    private Task BookPageAsync(ChargePage page, CancellationToken ct)
+    private Task BookPageAsync(ChargePage page, CancellationToken ct) =>
+        BookAsync(page.Cdrs, page.Sources.SelectMany(each => each.Broken), ct);
+
+    private Task BookAsync(IEnumerable<Cdr> cdrs, IEnumerable<BrokenLeg> fees, CancellationToken ct)
     {
-        IEnumerable<LegId> legs = page.Cdrs
+        IEnumerable<LegId> legs = cdrs.Select(each => (each.Session.Leg, each.Home, each.Owner))
+            .Concat(fees.Select(each => (each.Leg, each.Home, each.Owner)))
             .Where(each => each.Home == ledger.Self || each.Owner == ledger.Self)
-            .Select(each => each.Session.Leg)
-            .Concat(page.Sources.SelectMany(each => each.Broken).Select(each => each.Leg));
-        return StepAsync(() => BookLegsAsync(legs, ct), ct);
+            .Select(each => each.Leg);
+        return store.StepAsync(() => BookLegsAsync(legs, ct), ct);
+    }
+
+    /// <summary>Lists the own drivers' sessions from their records, where the history lacks them.
+    /// </summary>
+    private async Task ListDriversAsync(CancellationToken ct)
+    {
+        for (long? before = long.MaxValue; before is not null;)
+        {
+            await store.StepAsync(ListPageAsync, ct);
+
+            Task ListPageAsync()
+            {
+                SessionSources records = sources();
+                var page = records.Emsp!.List(new(null, null, null, null, before, PageSize));
+                before = page.LastOrDefault()?.Number;
+                return WriteAsync(page.ConvertAll(new Listing(records, ledger.Now()).Prepare), ct);
+            }
+        }
     }
 
     /// <summary>Reads the whole history: at first, after a restore, and once it is complete.
@@ -210,6 +227,11 @@ internal sealed class Bookkeeper(
             ChargePage page = ChargePage.ReadOf(
                 history, ledger.Self, 1, history.State.OpenPeriodNumber, below, PageSize);
             await BookPageAsync(page, ct);
+            if (page.Next is null && !records.IsComplete)
+            {
+                await ListDriversAsync(ct);
+            }
+
             await WriteAsync([rows => Save(rows.Journal, page.Next ?? 0)], ct);
         }
 
@@ -256,63 +278,39 @@ internal sealed class Bookkeeper(
         await store.WriteAsync(rows => rows.AddCompared(last), ct);
     }
 
-    /// <summary>Counts the finished ad hoc sessions at the company's EVSEs.</summary>
+    /// <summary>Lists and counts the finished ad hoc sessions at the company's EVSEs.</summary>
     private async Task<bool> CountSessionsAsync(int pagesMax, CancellationToken ct)
     {
-        for (int pages = 0; pages < pagesMax; pages++)
+        bool isDone = false;
+        for (int pages = 0; pages < pagesMax && !isDone; pages++)
+        {
+            await store.StepAsync(CountPageAsync, ct);
+        }
+
+        return isDone;
+
+        Task CountPageAsync()
         {
             SessionSources records = sources();
-            ChangePlace place = store.Read(rows => FindPlace(rows.Journal));
-            if (records.Cpo?.ListFinished(place, PageSize) is not [.., var last] page)
-            {
-                return true;
-            }
-
-            List<Action<BillRows>> counts =
-            [
-                .. page.Select(each => each.Session).OfType<CpoSession>()
-                    .Select(each => Count(records, each)),
-            ];
-            await WriteAsync([rows => Save(rows, place, last.Place, counts)], ct);
+            ChangePlace place = store.Read(rows => new ChangePlace(
+                rows.Journal.FindPlace(SessionMs) ?? 0,
+                rows.Journal.FindPlace(SessionSequence) ?? 0));
+            var page = records.Cpo?.ListFinished(place, PageSize) ?? [];
+            isDone = page.Count < PageSize;
+            List<CpoSession> sessions = [.. page.Select(each => each.Session).OfType<CpoSession>()];
+            List<Action<BillRows>> writes =
+                sessions.ConvertAll(new Listing(records, ledger.Now()).Prepare);
+            return WriteAsync(
+                page is [.., var last] ? [.. writes, rows => Save(rows, sessions, last.Place)] : [],
+                ct);
         }
 
-        return false;
-
-        static ChangePlace FindPlace(JournalRows rows) =>
-            new(rows.FindPlace(SessionMs) ?? 0, rows.FindPlace(SessionSequence) ?? 0);
-
-        static void Save(
-            BillRows rows, ChangePlace from, ChangePlace to, List<Action<BillRows>> counts)
+        static void Save(BillRows rows, List<CpoSession> sessions, ChangePlace place)
         {
-            // Another caller may have booked newer versions of these sessions.
-            if (FindPlace(rows.Journal) == from)
-            {
-                counts.ForEach(each => each(rows));
-                rows.Journal.SetPlace(SessionMs, to.Ms);
-                rows.Journal.SetPlace(SessionSequence, to.Sequence);
-            }
+            sessions.Select(x => x.Voucher?.Leg).OfType<LegId>().ToList().ForEach(rows.Wake);
+            rows.Journal.SetPlace(SessionMs, place.Ms);
+            rows.Journal.SetPlace(SessionSequence, place.Sequence);
         }
-    }
-
-    private static Action<BillRows> Count(SessionSources records, CpoSession session)
-    {
-        List<JournalSum> counts = JournalTotals.Count(records, session);
-        LegId? billed =
-            session.State == CpoState.Billed ? JournalTotals.FindSoldLeg(records, session) : null;
-        return rows =>
-        {
-            // Its CDR counts under the same key, in case a restore loses this record.
-            rows.Journal.SetCounts($"{session.Id}", billed is null ? counts : []);
-            if (billed is not null)
-            {
-                rows.Journal.SetCounts($"{billed}", counts);
-            }
-
-            if (session.Voucher is { } voucher)
-            {
-                rows.Wake(voucher.Leg);
-            }
-        };
     }
 
     /// <summary>Books rebates and payments. Those that an upgrade or a restore finds keep their

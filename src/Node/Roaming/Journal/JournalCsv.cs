@@ -37,10 +37,22 @@ internal sealed class JournalCsv(
         _ => "SALE",
     };
 
-    public IEnumerable<object?[]> Rows(JournalLine line)
+    /// <summary>Returns the rows of a page of lines.</summary>
+    public IEnumerable<object?[]> Rows(List<JournalLine> page)
+    {
+        IEnumerable<string> keys =
+            from line in page
+            where line is { Period: 0, Item.Evse: not null }
+            select line.Item.Type == ChargeType.AdHoc ? $"{line.Item.Charge.Leg}" : line.Item.Id;
+        ILookup<string, ListedCharge> listed =
+            sources.Emsp!.Bills.Read(rows => rows.Listed.Find(keys)).ToLookup(each => each.Id);
+        return page.SelectMany(line => Rows(line, listed[line.Item.Id].FirstOrDefault()));
+    }
+
+    private IEnumerable<object?[]> Rows(JournalLine line, ListedCharge? listed)
     {
         JournalItem item = line.Item;
-        (int? period, string? credit) = FindDocument(line);
+        (int? period, string? credit) = FindDocument(line, listed);
         bool isReversed = item.IsReverseCharged == true;
         bool isInvoiced = line.Account is JournalAccount.Partners or JournalAccount.Members;
         bool isCharge = item.Evse is not null;
@@ -68,7 +80,7 @@ internal sealed class JournalCsv(
 
     /// <summary>Returns the period whose document has a line, and the reference if that is the
     /// credit of an old charge.</summary>
-    private (int? Period, string? Credit) FindDocument(JournalLine line)
+    private (int? Period, string? Credit) FindDocument(JournalLine line, ListedCharge? listed)
     {
         JournalItem item = line.Item;
         if (line.Period > 0)
@@ -93,6 +105,10 @@ internal sealed class JournalCsv(
             .FirstOrDefault(each => each.Corrects is not null
                 && each.Admitted.Amount <= item.Cost.Amount
                 && item.Cost.Amount < each.Total.Amount);
-        return (refund is null ? _finder.Find(item.Charge)?.Period : refund.SettledIn, null);
+        return (
+            refund is not null ? refund.SettledIn
+            : listed is null ? _finder.Find(item.Charge)?.Period
+            : listed.StandingIn(sources.History.State.OpenPeriodNumber).Period,
+            null);
     }
 }

@@ -6,8 +6,8 @@ public static class JournalLimits
     /// <summary>Records or lines that the journal reads at a time.</summary>
     public const int PageSize = 500;
 
-    /// <summary>Pages of earlier sessions that a request for totals books before it responds. Past
-    /// it, as after an upgrade, the totals are added up from the sessions instead.</summary>
+    /// <summary>Pages of earlier sessions that a search or a total books before it responds. Past
+    /// it, as after an upgrade, the response is marked as incomplete.</summary>
     public const int PagesPerRequestMax = 4;
 
     /// <summary>How often the node tries to book a session that it cannot price. After that, it

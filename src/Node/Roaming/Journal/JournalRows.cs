@@ -132,13 +132,6 @@ internal sealed class JournalRows(SqliteConnection db)
 
     public long CountRecovered() => db.Number("SELECT count(*) FROM journal_recovered");
 
-    /// <summary>Lists those sales that started at a time or later, the last one first.</summary>
-    public List<(long Number, LegId Leg)> ListRecovered(long before, long fromMs, int limit) =>
-        db.Select(
-            "SELECT number, leg FROM journal_recovered WHERE number < ?1 AND started_ms >= ?2 "
-                + "ORDER BY number DESC LIMIT ?3",
-            row => (row.GetInt64(0), LegId.Parse(row.GetString(1))), before, fromMs, limit);
-
     /// <summary>Adds up a range of <see cref="JournalSum.At"/>. The results have its start.
     /// </summary>
     public List<JournalSum> Sum(SumKind kind, long from, long until) => db.Select(

@@ -1,7 +1,4 @@
 using Tomada.Charging;
-using Tomada.Ledger;
-using Tomada.Node.Sqlite;
-using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Journal;
 
@@ -25,29 +22,14 @@ internal sealed class JournalTotals
         Bookkeeper keeper, SessionSources records, long fromMs, long untilMs, CancellationToken ct)
     {
         // A session that finishes after this is still counted once, as it was here.
-        JournalTotals totals = new(keeper.Store, [.. ListUnfinished(records, fromMs, untilMs)]);
+        JournalTotals totals = new(keeper.Store,
+        [
+            .. Listing.ListUnfinished(records, fromMs, untilMs)
+                .Select(each => (each.Key, each.Charge is null ? [] : Count(records, each.Charge))),
+        ]);
         totals.IsComplete = await keeper.CatchUpAsync(ct, JournalLimits.PagesPerRequestMax);
         return totals;
     }
-
-    /// <summary>Counts a CPO's record. That of a reservation counts on the ledger.</summary>
-    public static List<JournalSum> Count(SessionSources records, CpoSession session)
-    {
-        try
-        {
-            return session is { State: not CpoState.Reserved, Reservation: null }
-                ? Count(records, new ChargeFinder(records).Of(session))
-                : [];
-        }
-        catch (StoreCorruptException)
-        {
-            return Count(records with { Emsp = null }, CompanyCharge.Of(session));
-        }
-    }
-
-    /// <summary>Returns the leg under which an ad hoc sale to a member is on the ledger.</summary>
-    public static LegId? FindSoldLeg(SessionSources records, CpoSession session) =>
-        session.Reservation is null && session.Home != records.Self ? session.Voucher?.Leg : null;
 
     /// <summary>Adds up each range between two neighbors in a rising list of slots.</summary>
     public List<JournalSum>[] Sum(SumKind[] kinds, params long[] bounds) => _store.Read(rows =>
@@ -65,29 +47,6 @@ internal sealed class JournalTotals
     private static List<JournalSum> Count(SessionSources records, CompanyCharge charge)
     {
         charge = charge.IsEstimate ? charge : new ChargePricer(records).Price(charge);
-        return [.. JournalSum.Count(charge, ChargeAmounts.Of(charge, records.Self).Role)];
-    }
-
-    private static IEnumerable<(string, List<JournalSum>)> ListUnfinished(
-        SessionSources records, long fromMs, long untilMs)
-    {
-        ChargeFinder finder = new(records);
-        CompanyId self = records.Self;
-        return
-        [
-            .. from session in records.History.State.Sessions.Values
-               where session.State == SessionState.Active
-               where session.Home == self || session.Evse.Company == self
-               select ($"{session.Id}", Count(records, finder.Of(session))),
-            .. (records.Cpo?.ListUnfinished(fromMs - LedgerLimits.SessionMsMax, untilMs) ?? [])
-                .SelectMany(CountInsteadOfCdr),
-            .. records.Emsp!.ListUnbilled(fromMs, untilMs)
-                .Select(each => ($"{each.Leg}", Count(records, finder.Of(each)))),
-        ];
-
-        (string, List<JournalSum>)[] CountInsteadOfCdr(CpoSession session) =>
-            FindSoldLeg(records, session) is { } leg
-                ? [($"{session.Id}", Count(records, session)), ($"{leg}", [])]
-                : [($"{session.Id}", Count(records, session))];
+        return [.. JournalSum.Count(ListedCharge.Of(charge, records.Self))];
     }
 }

@@ -9,6 +9,7 @@ namespace Tomada.Node.Roaming.Journal;
 internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
 {
     private readonly JournalDays _days = new(sources.History.State);
+    private readonly Listing _listing = new(sources, now);
 
     /// <summary>Reads a leg's charges, and returns the write. It skips damaged records.</summary>
     public Action<BillRows> Prepare(LegId leg)
@@ -26,7 +27,7 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
 
     public Action<BillRows> Prepare(List<CompanyCharge> charges)
     {
-        List<Action<JournalRows>> writes = [];
+        List<Action<BillRows>> writes = [];
         foreach (CompanyCharge charge in charges
             .Where(each => each.Emsp == sources.Self || each.Evse.Company == sources.Self))
         {
@@ -34,12 +35,12 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
             if (Describe(charge) is var (account, item))
             {
                 List<(Timestamp At, JournalItem Item)> past = ListPast(charge, item);
-                writes.Add(rows => Book(rows, account, item, past));
+                writes.Add(rows => Book(rows.Journal, account, item, past));
             }
 
             if (charge.Type != ChargeType.AdHoc)
             {
-                writes.Add(rows => rows.SetCounts(charge.Id, [.. JournalSum.Count(charge, role)]));
+                writes.Add(_listing.Prepare(charge.Id, charge));
             }
             else if (role != ChargeRole.Own && ReferenceEquals(charge, charges[^1]))
             {
@@ -47,7 +48,7 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
             }
         }
 
-        return rows => writes.ForEach(write => write(rows.Journal));
+        return rows => writes.ForEach(write => write(rows));
     }
 
     /// <summary>Books an item. Its first lines have the times of its past, so that they get the
@@ -80,7 +81,7 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
         }
 
         JournalItem item = JournalItem.Of(charge, role, due);
-        return (due.Account, item with { Location = sources.NamePlace(charge).Location });
+        return (due.Account, item with { Location = sources.NamePlace(charge.Evse).Location });
     }
 
     private List<(Timestamp At, JournalItem Item)> ListPast(CompanyCharge charge, JournalItem item)
@@ -100,22 +101,17 @@ internal sealed class LedgerBooking(SessionSources sources, Timestamp now)
 
     /// <summary>Counts a session by its newest CDR, so that a sale needs no record of the CPO. That
     /// record counts again once the CDR is revoked.</summary>
-    private Action<JournalRows> CountAdHoc(CompanyCharge charge, ChargeRole role)
+    private Action<BillRows> CountAdHoc(CompanyCharge charge, ChargeRole role)
     {
         ChargeFinder finder = new(sources);
         bool isSale = role == ChargeRole.Visitor;
-        List<JournalSum> counts =
-            isSale && finder.IsRevoked(charge) ? [] : [.. JournalSum.Count(charge, role)];
+        Action<BillRows> list =
+            _listing.Prepare($"{charge.Leg}", isSale && finder.IsRevoked(charge) ? null : charge);
         bool isRecovered = isSale
             && sources.Loss.MayInclude(sources.History.State, charge.StartedAt)
             && finder.IsOnlyOnLedger(charge);
-        return rows =>
-        {
-            rows.SetCounts($"{charge.Leg}", counts);
-            if (isRecovered)
-            {
-                rows.AddRecovered(charge.Leg!.Value, charge.StartedAt);
-            }
-        };
+        return isRecovered
+            ? list + (rows => rows.Journal.AddRecovered(charge.Leg!.Value, charge.StartedAt))
+            : list;
     }
 }

@@ -26,7 +26,8 @@ internal sealed class SaleBooking(HandlerLedger ledger, SessionSources sources)
         Action<BillRows> book;
         try
         {
-            book = Read(mark);
+            DriverSession? session = sources.Emsp!.Find(mark.Leg);
+            book = new Listing(sources, ledger.Now()).Prepare(session) + Read(mark, session);
         }
         catch (StoreCorruptException)
         {
@@ -58,9 +59,8 @@ internal sealed class SaleBooking(HandlerLedger ledger, SessionSources sources)
         return adjusted.Amount > booked.Adjusted.Amount ? booked.AdjustTo(adjusted) : null;
     }
 
-    private Action<BillRows> Read(BillMark mark)
+    private Action<BillRows> Read(BillMark mark, DriverSession? session)
     {
-        DriverSession? session = sources.Emsp!.Find(mark.Leg);
         if (session?.Backend?.Payer is not null)
         {
             return ReadPartner(mark, session);

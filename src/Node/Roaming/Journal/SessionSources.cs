@@ -40,8 +40,8 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
     /// <summary>Returns the name of a car's driver, or null.</summary>
     public Func<string, string?> NameOf { get; init; } = _ => null;
 
-    /// <summary>The sessions that a page has already read from <see cref="Emsp"/>.</summary>
-    public IReadOnlyDictionary<LegId, DriverSession>? Known { get; init; }
+    /// <summary>Lists the cars whose drivers have a name.</summary>
+    public Func<IEnumerable<string>> NamedCars { get; init; } = () => [];
 
     /// <summary>Whether the history reaches back to the first block.</summary>
     public bool IsComplete => History.Index.From(HistoryPart.Retired) <= 1;
@@ -59,11 +59,17 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
     public bool HasAll(Timestamp? from, Timestamp? until) =>
         IsComplete && FindLoss(from, until) is null;
 
-    public DriverSession? FindSession(LegId leg) =>
-        Known?.GetValueOrDefault(leg) ?? Emsp?.Find(leg);
+    public DriverSession? FindSession(LegId leg) => Emsp?.Find(leg);
 
-    public ChargeNames NamePlace(CompanyCharge charge) =>
-        History.State.Evses.GetValueOrDefault(charge.Evse)?.Published is { } evse
+    /// <summary>Returns the row of a priced charge.</summary>
+    public ListedCharge List(CompanyCharge charge)
+    {
+        ChargeNames names = Name(charge);
+        return ListedCharge.Of(charge, Self) with { Driver = names.Driver, Card = names.Card };
+    }
+
+    public ChargeNames NamePlace(EvseId id) =>
+        History.State.Evses.GetValueOrDefault(id)?.Published is { } evse
             ? new(History.State.Locations.GetValueOrDefault(evse.Location)?.Name, evse.Label)
             : new(null, null);
 
@@ -84,7 +90,7 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
             (driver, card) = (rejected.Driver, rejected.Number);
         }
 
-        return NamePlace(charge) with
+        return NamePlace(charge.Evse) with
         {
             Driver = driver,
             DriverName = driver is null ? null : NameOf(driver),

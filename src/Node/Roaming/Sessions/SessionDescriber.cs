@@ -14,10 +14,6 @@ internal sealed class SessionDescriber(SessionSources sources)
     private readonly ChargeFinder _finder = new(sources);
     private readonly ChargePricer _pricer = new(sources);
 
-    /// <summary>Returns what one company owes the other for a row.</summary>
-    public static Money? OwedOf(SessionRowAnswer row) =>
-        row.ReverseChargedTax is { } tax ? row.Amount - tax : row.Amount;
-
     /// <summary>
     /// Returns what is owed for a session that the company bills itself. That is nothing while the
     /// amount is an estimate, because the CPO may never bill it, or may bill another payer.
@@ -38,48 +34,35 @@ internal sealed class SessionDescriber(SessionSources sources)
 
     public SessionRowAnswer Describe(CpoSession session) => Describe(_finder.Of(session));
 
-    public SessionRowAnswer Describe(CompanyCharge charge) => Price(Name(charge), charge);
+    public SessionRowAnswer Describe(CompanyCharge charge) =>
+        Describe(sources.List(_pricer.Price(charge)));
 
-    /// <summary>Returns the part of a row that filters read. Pricing it costs more.</summary>
-    public SessionRowAnswer Name(CompanyCharge charge)
+    public SessionRowAnswer Describe(ListedCharge row) =>
+        DescribeWithoutCard(row) with { CardName = sources.Emsp?.Cards.NameOf(row.Card) };
+
+    /// <summary>Leaves out the card's name, which costs a query.</summary>
+    public SessionRowAnswer DescribeWithoutCard(ListedCharge row)
     {
-        ChargeNames names = sources.Name(charge);
+        ChargeNames place = sources.NamePlace(row.Evse);
         return new(
-            charge.Id, JournalItem.NameOf(charge.Type), EnumNames.UpperSnake($"{charge.Status}"),
-            charge.Emsp?.Value, charge.Evse.Company.Value, $"{charge.Evse}", charge.StartedAt,
-            charge.At, charge.EnergyWh, charge.Remaining)
+            row.Id, JournalItem.NameOf(row.Type), EnumNames.UpperSnake($"{row.Status}"),
+            row.Emsp?.Value, row.Evse.Company.Value, $"{row.Evse}", row.StartedAt, row.At,
+            row.EnergyWh, row.Remaining)
         {
-            OriginalAmount = charge.Original,
-            ReverseChargedTax = charge.ReverseChargedTax,
-            Period = charge.Period,
-            Partner = charge.Partner?.Value,
-            Location = names.Location,
-            Label = names.Label,
-            Driver = names.Driver,
-            DriverName = names.DriverName,
-            Card = names.Card,
-        };
-    }
-
-    /// <summary>Adds what the payer owes.</summary>
-    public SessionRowAnswer Price(SessionRowAnswer row, CompanyCharge charge)
-    {
-        charge = _pricer.Price(charge);
-        (_, AmountDue? sale, AmountDue? purchase) = ChargeAmounts.Of(charge, sources.Self);
-        AmountDue? due = charge.Type == ChargeType.Penalty ? sale ?? purchase : sale;
-        row = row with { Billed = due?.Total, PlanMissing = charge.IsPlanMissing };
-        row = row with { CardName = sources.Emsp?.Cards.NameOf(row.Card) };
-        if (charge is not { Plan: { } plan, Retail: { Owed: var owed } price })
-        {
-            return row;
-        }
-
-        bool isCredited = charge.Original is not null || price.Original != price.Total;
-        return row with
-        {
-            Retail = new RetailAnswer(
-                plan, owed.EnergyNet, owed.Net, owed.Tax, owed.Total, price.Margin,
-                isCredited ? price.Original : null),
+            OriginalAmount = row.Original,
+            ReverseChargedTax = row.ReverseChargedTax,
+            Period = row.Period,
+            Partner = row.Partner?.Value,
+            Location = place.Location,
+            Label = place.Label,
+            Driver = row.Driver,
+            DriverName = row.Driver is null ? null : sources.NameOf(row.Driver),
+            Card = row.Card,
+            Billed = row.Billed,
+            PlanMissing = row.IsPlanMissing,
+            Retail = row.Retail is var (plan, owed, margin, original)
+                ? new(plan, owed.EnergyNet, owed.Net, owed.Tax, owed.Total, margin, original)
+                : null,
         };
     }
 }

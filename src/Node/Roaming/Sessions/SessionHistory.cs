@@ -1,171 +1,174 @@
+using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
 using Tomada.Charging;
-using Tomada.Ledger;
-using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
-using Tomada.Node.Storage.History;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
-using CpoFilter = Tomada.Node.Roaming.Cpo.SessionFilter;
-using DriverFilter = Tomada.Node.Roaming.Emsp.SessionFilter;
 
 namespace Tomada.Node.Sessions;
 
 /// <summary>
-/// Lists each session of the company once. Reserved sessions and fees come from the ledger, ad hoc
-/// sessions of its drivers from the eMSP's records, and all others from the CPO's records.
+/// Searches the company's sessions and fees. The unfinished ones go into a temporary table, so the
+/// list, its totals and its file apply the same condition to them and to the stored rows.
 /// </summary>
-/// <param name="sources">The records.</param>
-/// <param name="query">The filter.</param>
-/// <param name="pageSize">The records that one page reads from each source.</param>
-internal sealed class SessionHistory(
-    SessionSources sources, SessionQuery query, int pageSize = SessionHistoryLimits.RecordsPerPage)
+internal sealed class SessionHistory
 {
-    private const long ClockMarginMs = 3_600_000;
+    private const string Unfinished = "temp.unfinished";
 
-    private readonly int _tripsMax = pageSize;
-    private readonly Dictionary<LegId, DriverSession> _known = [];
-    private readonly List<CompanyCharge> _charges = [];
+    private const string Sums =
+        "count(energy_wh), sum(energy_wh), count(is_estimate), count(lacks_plan), sum(billed), "
+        + "sum(margin), sum(receivable), sum(payable), min(currency), max(currency)";
 
-    /// <summary>The ad hoc sessions that one page reads for each role.</summary>
-    public int Limit { get; init; } = pageSize;
+    private readonly Dictionary<string, CompanyCharge?> _unfinished = [];
+    private readonly Dictionary<string, ListedCharge> _rows = [];
+    private readonly SessionSources _sources;
+    private readonly SessionCondition _condition;
+    private readonly BillStore _store;
+    private readonly bool _isById;
+    private readonly long _untilMs;
 
-    /// <summary>Also reads the records of the 30 days before the query, in case a corrected start
-    /// has not reached one of them.</summary>
-    public bool IsThorough { get; init; } = true;
-
-    private SessionSources Sources => field ??= sources with { Known = _known };
-
-    private ChargeFinder Finder => field ??= new(Sources);
-
-    /// <summary>Reads one page. Call it once.</summary>
-    /// <param name="at">The page.</param>
-    /// <param name="horizonMs">How long before a session its trip can have been proposed. The
-    /// search for trips ends that long before the start of the query.</param>
-    public SessionHistoryAnswer Read(SessionCursor at, long horizonMs)
+    private SessionHistory(BillStore store, SessionSources sources, SessionQuery query)
     {
+        (_store, _sources, _untilMs) = (store, sources, query.Until?.UnixMs ?? long.MaxValue);
+
         // A text that is an ID needs no search through all sessions.
-        _charges.AddRange(query.Text is { } text && at == SessionCursor.First
-            ? new SessionFinder(Sources, Limit).Find(text, query.Named)
-            : []);
-        bool isId = _charges.Count > 0;
-        SessionQuery filter = isId ? query with { Text = null } : query;
-        bool hasVisitors = !query.IsFees && query.Driver is null;
-        SessionCursor next = isId ? default : new(
-            at.Trips == 0 ? 0 : AddTrips(at.Trips, horizonMs),
-            at.Drivers == 0 || query.IsFees ? 0 : AddDrivers(at.Drivers),
-            at.Evses == 0 || !hasVisitors ? 0 : AddVisitors(at.Evses),
-            at.Recovered == 0 || !hasVisitors ? 0 : AddRecovered(at.Recovered));
-        SessionDescriber describer = new(Sources);
-        return new SessionHistoryAnswer(
-            [
-                .. from charge in _charges
-                   let row = describer.Name(charge)
-                   where filter.Matches(row, sources)
-                   orderby row.StartedAt descending
-                   select describer.Price(row, charge),
-            ],
-            sources.HasAll(query.From, query.Until),
-            next.IsEnd ? null : next.ToString());
-    }
-
-    private long AddTrips(long below, long horizonMs)
-    {
-        if (query.Driver is { } driver)
+        List<CompanyCharge> named = query.Text is { } text
+            ? new SessionFinder(sources, SessionHistoryLimits.RowsPerPage).Find(text, query.Named)
+            : [];
+        _isById = named.Count > 0;
+        _condition = new(sources, _isById ? query with { Text = null } : query);
+        ChargePricer pricer = new(sources);
+        foreach ((string key, CompanyCharge? charge) in _isById
+            ? named.Select(each => (each.Id, (CompanyCharge?)each))
+            : Listing.ListUnfinished(sources, query.From?.UnixMs ?? 0, _untilMs))
         {
-            AddTripsOf(driver);
-            return 0;
-        }
-
-        IReadOnlyList<TripPlace> places = sources.History.Trips(below, _tripsMax);
-        if (places.Count == 0)
-        {
-            return 0;
-        }
-
-        // The page's oldest trip is always loaded, because its time can end the search.
-        HashSet<long> foreign = sources.History.Read(db =>
-            TripCompanyRows.FindForeign(db, sources.Self, places[^1].Index + 1, places[0].Index));
-        foreach (RetiredTrip trip in places.Where(each => !foreign.Contains(each.Index))
-            .Select(each => sources.History.Trip(each.Id)).OfType<RetiredTrip>())
-        {
-            if (trip.Trip.ProposedAt.UnixMs + horizonMs < query.From?.UnixMs)
+            _unfinished[key] = charge;
+            if (charge is not null)
             {
-                return 0;
-            }
-
-            if (trip.Trip.Home == sources.Self
-                || trip.Trip.Legs.Any(leg => leg.Request.Evse.Company == sources.Self))
-            {
-                _charges.AddRange(Finder.Of(trip));
+                // An estimate is in no sum, so it is priced only if a page has it.
+                _rows[key] = sources.List(charge.IsEstimate ? charge : pricer.Price(charge));
             }
         }
-
-        return places.Count == _tripsMax ? places[^1].Index : 0;
     }
 
-    /// <summary>The eMSP's records reach further back than a car's list of trips.</summary>
-    private void AddTripsOf(string driver)
+    /// <summary>Whether no session of its time can be missing.</summary>
+    public bool IsComplete { get; private set; }
+
+    /// <summary>Books what has changed, for a search.</summary>
+    /// <param name="keeper">Keeps the stored rows.</param>
+    /// <param name="sources">The records.</param>
+    /// <param name="query">The filter.</param>
+    /// <param name="ct">Cancels the booking.</param>
+    /// <param name="pagesMax">See <see cref="Bookkeeper.CatchUpAsync"/>.</param>
+    public static async Task<SessionHistory> OpenAsync(
+        Bookkeeper keeper, SessionSources sources, SessionQuery query, CancellationToken ct,
+        int pagesMax = JournalLimits.PagesPerRequestMax)
     {
-        // A row can be a fee for another leg of the session's trip, before or after the session.
-        long marginMs = Math.Max(sources.History.State.Rules.HorizonMs, Rules.Default.HorizonMs);
-        long fromMs = (query.From?.UnixMs ?? 0) - marginMs;
-        long untilMs = Math.Min(query.Until?.UnixMs ?? long.MaxValue, long.MaxValue - marginMs)
-            + marginMs;
-        IEnumerable<TripId> billed =
-            sources.Emsp?.Reserved(driver, fromMs, untilMs).Select(each => each.Leg.Trip) ?? [];
-        _charges.AddRange(sources.TripsOf(driver).Union(billed).Select(sources.History.Trip)
-            .OfType<RetiredTrip>().SelectMany(Finder.Of));
+        // A session that finishes after this is still listed once, as it was here.
+        SessionHistory history = new(keeper.Store, sources, query);
+        history.IsComplete = (history._isById || await keeper.CatchUpAsync(ct, pagesMax))
+            && sources.HasAll(query.From, query.Until);
+        return history;
     }
 
-    private long AddDrivers(long before)
-    {
-        Timestamp? from = IsThorough ? EarliestStart() : query.From;
-        List<DriverSession> found = sources.Emsp?.List(
-            new DriverFilter(query.Driver, null, from, query.Until, before, Limit)) ?? [];
-        found.ForEach(each => _known[each.Leg] = each);
-        _charges.AddRange(found.Select(Finder.Of));
-        return found.Count == Limit ? found[^1].Number : 0;
-    }
-
-    private long AddVisitors(long before)
-    {
-        CompanyId? home = query.IsOwnDrivers ? sources.Self : null;
-        CpoFilter filter =
-            new(Home: home, Evse: query.Evse, From: EarliestStart(), Until: query.Until);
-        if (!IsThorough && query.From is { } from)
-        {
-            LedgerState state = sources.History.State;
-            long wallMs = state.Clock.ToEarliestWall(from, state.Genesis.Draft.Time).UnixMs;
-            filter = filter with { Active = new(from, wallMs - ClockMarginMs) };
-        }
-
-        List<(long Sequence, CpoSession Session)> found =
-            sources.Cpo?.List(filter, before, Limit) ?? [];
-        _charges.AddRange(found.Select(each => each.Session)
-            .Where(each => each is { State: not CpoState.Reserved, Reservation: null }
-                && !IsInEmspRecords(each))
-            .Select(Finder.Of));
-        return found.Count == Limit ? found[^1].Sequence : 0;
-    }
-
-    private long AddRecovered(long before)
-    {
-        List<(long Number, LegId Leg)> found = sources.Emsp?.Bills.Read(
-            rows => rows.Journal.ListRecovered(before, EarliestStart()?.UnixMs ?? 0, Limit)) ?? [];
-
-        // A station or backend may have reported the session again.
-        _charges.AddRange(found.SelectMany(each => Finder.Find(each.Leg).TakeLast(1))
-            .Where(Finder.IsOnlyOnLedger));
-        return found.Count == Limit ? found[^1].Number : 0;
-    }
-
-    /// <summary>A CPO records the time of plugging in, and the billed start can be later.
+    /// <summary>Reads a page, the latest start first. Its cursor is null after the last row.
     /// </summary>
-    private Timestamp? EarliestStart() => query.From is { } from
-        ? new Timestamp(Math.Max(0, from.UnixMs - LedgerLimits.SessionMsMax))
-        : null;
+    public (ListedCharge[] Rows, SessionCursor? Next) Read(SessionCursor after, int limit)
+    {
+        // With two upper bounds, SQLite could start each page at the higher one.
+        after = after.StartedMs < _untilMs ? after : new(_untilMs, "");
+        int at = _condition.Values.Count;
+        (string Key, ListedCharge Row)[] found =
+        [
+            .. Select(
+                ListRows.Content, after.StartedMs,
+                $"AND (+started_ms < ?{at + 1} OR key < ?{at + 2}) "
+                    + $"ORDER BY started_ms DESC, key DESC LIMIT ?{at + 3}",
+                row => row.GetString(0) is var key && _rows.TryGetValue(key, out var unfinished)
+                    ? (key, unfinished)
+                    : (key, ListRows.Read(row)),
+                after.Key, limit + 1)
+                .OrderByDescending(each => each.Item2.StartedAt.UnixMs)
+                .ThenByDescending(each => each.key, StringComparer.Ordinal).Take(limit + 1),
+        ];
+        ChargePricer pricer = new(_sources);
+        int open = _sources.History.State.OpenPeriodNumber;
+        return (
+            [
+                .. found.Take(limit).Select(x => _unfinished.GetValueOrDefault(x.Key) is { } charge
+                    ? _sources.List(pricer.Price(charge))
+                    : x.Row.StandingIn(open)),
+            ],
+            found.Length > limit
+                ? new SessionCursor(found[^2].Row.StartedAt.UnixMs, found[^2].Key)
+                : null);
+    }
 
-    private bool IsInEmspRecords(CpoSession session) =>
-        session.Home == sources.Self && session.Voucher is { } voucher
-        && Sources.FindSession(voucher.Leg) is { HasStarted: true };
+    /// <summary>Reads all rows, a page at a time.</summary>
+    public IEnumerable<ListedCharge> ReadAll()
+    {
+        for (SessionCursor? next = SessionCursor.First; next is not null;)
+        {
+            (ListedCharge[] rows, next) = Read(next.Value, SessionHistoryLimits.RowsPerFilePage);
+            foreach (ListedCharge row in rows)
+            {
+                yield return row;
+            }
+        }
+    }
+
+    /// <summary>Adds up all rows. Estimated amounts are left out.</summary>
+    public SessionTotalsAnswer Sum()
+    {
+        // Grouping takes twice as long, and most companies have one currency.
+        var sums = Select(Sums, _untilMs - 1, "", ReadSums);
+        if (sums.Exists(each => each.IsMixed))
+        {
+            sums = Select(Sums, _untilMs - 1, "GROUP BY currency", ReadSums);
+        }
+
+        return new(
+            Count(0), Count(1), Count(2), Count(3), Amounts(4), Amounts(5), Amounts(6), Amounts(7),
+            IsComplete);
+
+        long Count(int column) => sums.Sum(each => each.Values[column] ?? 0);
+
+        Money[] Amounts(int column) => JournalSum.Amounts(
+            from each in sums
+            where each.Values[column] is not null
+            select new JournalSum { Currency = each.Currency!, Value = each.Values[column] ?? 0 });
+
+        static (long?[] Values, string? Currency, bool IsMixed) ReadSums(SqliteDataReader row) => (
+            [.. Enumerable.Range(0, 8).Select(column => row[column] as long?)], row[8] as string,
+            !Equals(row[8], row[9]));
+    }
+
+    /// <summary>Runs a query on both tables, for the rows that started at or before a time. That
+    /// parameter follows those of the condition.</summary>
+    private List<T> Select<T>(
+        string columns, long lastMs, string end, Func<SqliteDataReader, T> read,
+        params object[] more) => _store.Query(db =>
+    {
+        db.Execute(
+            $"CREATE TABLE IF NOT EXISTS {Unfinished} AS SELECT * FROM session_list LIMIT 0");
+        db.Execute("CREATE INDEX IF NOT EXISTS temp.unfinished_key ON unfinished (key)");
+        foreach ((string key, ListedCharge row) in
+            _rows.Where(each => each.Value.StartedAt.UnixMs <= lastMs))
+        {
+            new ListRows(db).Insert(Unfinished, key, row, 0, [], []);
+        }
+
+        object[] values = [.. _condition.Values, lastMs, .. more, Query.ToList(_unfinished.Keys)];
+        string where = $"WHERE started_ms <= ?{_condition.Values.Count + 1} AND {_condition.Sql}";
+        List<T> found =
+            db.Select($"SELECT {columns} FROM {Unfinished} {where} {end}", read, values);
+        db.Execute($"DELETE FROM {Unfinished}");
+        return _isById
+            ? found
+            : [.. found, .. db.Select(
+                $"SELECT {columns} FROM session_list INDEXED BY {_condition.Index} {where} "
+                    + "AND number NOT IN (SELECT number FROM session_list "
+                    + $"WHERE key IN {Query.ListAt(values.Length)}) {end}",
+                read, values)];
+    });
 }

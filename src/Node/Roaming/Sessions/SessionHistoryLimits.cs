@@ -3,11 +3,14 @@ namespace Tomada.Node.Sessions;
 /// <summary>Limits of the session list.</summary>
 public static class SessionHistoryLimits
 {
-    /// <summary>
-    /// Records that one page reads from each source: the network's trips, your drivers' ad hoc
-    /// sessions, and the ad hoc sessions at your EVSEs. Further ones are on the next page.
-    /// </summary>
-    public const int RecordsPerPage = 500;
+    /// <summary>Rows on one page. Further ones are on the next page.</summary>
+    public const int RowsPerPage = 500;
+
+    /// <summary>Rows that the list's file reads at a time.</summary>
+    public const int RowsPerFilePage = 2_000;
+
+    /// <summary>Characters of a search text. A longer one is rejected.</summary>
+    public const int TextMax = 200;
 
     /// <summary>
     /// Log entries that are searched for the meter readings of one session. Past it, the oldest

@@ -1,7 +1,5 @@
 using System.Globalization;
-using Tomada.Api.Control;
-using Tomada.Ledger;
-using Tomada.Node.Roaming.Journal;
+using Tomada.Charging;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Sessions;
@@ -17,10 +15,10 @@ internal sealed record SessionQuery(
     Timestamp? From = null, Timestamp? Until = null, EvseId? Evse = null, string? Driver = null,
     bool IsFees = false)
 {
-    /// <summary>A result of <see cref="DirectionOf"/>.</summary>
+    /// <summary>A result of <see cref="ListedCharge.DirectionOf"/>.</summary>
     public string? Direction { get; init; }
 
-    public string? State { get; init; }
+    public ChargeState? State { get; init; }
 
     /// <summary>Words that must all occur in the row's IDs and names.</summary>
     public string? Text { get; init; }
@@ -31,68 +29,26 @@ internal sealed record SessionQuery(
     /// <summary>True for only the company's own drivers, at any CPO.</summary>
     public bool IsOwnDrivers { get; init; }
 
-    /// <summary>Returns "in" if the company receives, "out" if it pays, or else "own".</summary>
-    public static string DirectionOf(SessionRowAnswer row, CompanyId self)
-    {
-        if (row.Emsp == row.Cpo)
-        {
-            return row.Partner is null ? "own" : "in";
-        }
-
-        string? debtor = row.Kind == "PENALTY" ? row.Cpo : row.Emsp;
-        return debtor == self.Value ? "out" : "in";
-    }
-
-    public bool Matches(SessionRowAnswer row, SessionSources sources) =>
-        ((row.Emsp == sources.Self.Value && row.Partner is null)
-            || (row.Cpo == sources.Self.Value && !IsOwnDrivers))
-        && (From is not { } from || row.StartedAt >= from)
-        && (Until is not { } until || row.StartedAt < until)
-        && (Evse is not { } evse || row.Evse == evse.ToString())
-        && (Driver is null || row.Driver == Driver)
-        && (IsFees ? row.Kind is "NO_SHOW" or "PENALTY" : row.Kind != "PENALTY")
-        && (Direction is null || Direction == DirectionOf(row, sources.Self))
-        && (State is null || State == row.State)
-        && (Text is null || HasWords(row, Text, sources));
-
-    private static bool HasWords(SessionRowAnswer row, string words, SessionSources sources)
-    {
-        LedgerState state = sources.History.State;
-        string all = SearchText.Fold(string.Join(
-            ' ', row.Id, row.Evse, row.Location, row.Label, row.Driver, row.DriverName,
-            row.Card?.ToString(CultureInfo.InvariantCulture), row.Emsp, NameOf(row.Emsp),
-            NameOf(row.Cpo), sources.Emsp?.Cards.NameOf(row.Card)));
-        return SearchText.Fold(words).Split(' ', '…')
-            .All(word => all.Contains(word, StringComparison.Ordinal));
-
-        string? NameOf(string? id) =>
-            id is null ? null : state.Members.GetValueOrDefault(CompanyId.Parse(id))?.Name;
-    }
+    /// <summary>Returns whether it lists charges of a kind, in which the company has a role.
+    /// </summary>
+    public bool Includes(ChargeRole role, ChargeType type) =>
+        (type == ChargeType.NoShow || type == ChargeType.Penalty == IsFees)
+        && (Direction is null || Direction == ListedCharge.DirectionOf(role, type))
+        && !(IsOwnDrivers && role == ChargeRole.Visitor);
 }
 
-/// <summary>The position of a page in each source of the list. 0 is the end of a source.</summary>
-/// <param name="Trips">A log index.</param>
-/// <param name="Drivers">The number of an own driver's ad hoc session.</param>
-/// <param name="Evses">The number of an ad hoc session at an own EVSE.</param>
-/// <param name="Recovered">The number of a sale that only the ledger still has.</param>
-internal readonly record struct SessionCursor(long Trips, long Drivers, long Evses, long Recovered)
+/// <summary>The last row of a page. The next page has the rows that follow it.</summary>
+internal readonly record struct SessionCursor(long StartedMs, string Key)
 {
-    public static SessionCursor First { get; } =
-        new(long.MaxValue, long.MaxValue, long.MaxValue, long.MaxValue);
-
-    public bool IsEnd => this == default;
+    public static SessionCursor First { get; } = new(long.MaxValue, "");
 
     /// <exception cref="FormatException">The text is not a cursor.</exception>
     public static SessionCursor Parse(string text) =>
-        text.Split('.').Select(ParseNumber).ToArray() is { Length: 3 or 4 } parts
-            ? new SessionCursor(parts[0], parts[1], parts[2], parts.ElementAtOrDefault(3))
-            : throw new FormatException("A cursor has three or four numbers.");
+        text.Split('.') is [var start, var key]
+        && long.TryParse(start, NumberStyles.None, CultureInfo.InvariantCulture, out long ms)
+            ? new(ms, key.Replace('-', '/'))
+            : throw new FormatException("A cursor has a time and a key.");
 
-    public override string ToString() => string.Join(
-        '.', Recovered == 0 ? [Trips, Drivers, Evses] : (long[])[Trips, Drivers, Evses, Recovered]);
-
-    private static long ParseNumber(string text) =>
-        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long number)
-            ? number
-            : throw new FormatException("A cursor has only numbers.");
+    public override string ToString() =>
+        FormattableString.Invariant($"{StartedMs}.{Key.Replace('/', '-')}");
 }

@@ -11,7 +11,7 @@ namespace Tomada.Node.Devices;
 /// <summary>The records from which both the staff's export and the drivers' receipts are made.
 /// </summary>
 internal sealed class SessionRecords(
-    CompanyId self, DeviceStore devices, Func<string, string?> nameOf,
+    CompanyId self, DeviceStore devices, Func<DriverNames?> names,
     Func<string, IReadOnlyList<TripId>> tripsOf, EmspService emsp, CpoStore cpo, DataGaps gaps)
 {
     public SessionSources In(HistoryView history) => new(history, self)
@@ -21,7 +21,8 @@ internal sealed class SessionRecords(
         Loss = gaps.Possible,
         Gaps = gaps.All,
         TripsOf = tripsOf,
-        NameOf = nameOf,
+        NameOf = car => names()?.Of(car),
+        NamedCars = () => names()?.Ids ?? [],
         CarOf = CarOf,
     };
 

@@ -82,14 +82,12 @@ internal sealed class Receipts(
 
         const int max = DriverAppLimits.ReceiptsMax;
         SessionSources sources = records();
-        SessionQuery query = new(from, until, Driver: driver);
-        List<AppReceipt> found = [];
-        for (SessionCursor page = SessionCursor.First; !page.IsEnd && found.Count <= max;)
-        {
-            SessionHistoryAnswer rows = new SessionHistory(sources, query).Read(page, horizonMs: 0);
-            found.AddRange(rows.Items.Select(row => Describe(row, LegOf(row, sources))));
-            page = rows.Next is null ? default : SessionCursor.Parse(rows.Next);
-        }
+        List<AppReceipt> found =
+        [
+            .. DriverCharges.List(sources, driver, from, until, max + 1)
+                .Select(new SessionDescriber(sources).Describe)
+                .Select(row => Describe(row, LegOf(row, sources))),
+        ];
 
         // A backend puts a reserved session on the ledger only after its end.
         HashSet<string> listed = [.. found.Select(each => each.Id)];

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.Journal;
 using Tomada.Node.Sessions;
@@ -15,8 +16,6 @@ namespace Tomada.Api.Tests.Control;
 /// <summary>The session list agrees with the ledger, on a chain with disputes and fees.</summary>
 public sealed class SessionHistoryTests : IDisposable
 {
-    private const long HorizonMs = 30L * 24 * 60 * 60 * 1_000;
-
     private static readonly ImmutableArray<AppliedBlock> s_chain =
         Release.Of("80d72838").Chain("disputes");
 
@@ -98,7 +97,6 @@ public sealed class SessionHistoryTests : IDisposable
         {
             CarOf = _ => "ana",
             NameOf = _ => "=Lima, Ana",
-            TripsOf = _ => [cdr.Session.Leg.Trip],
         };
         SessionRowAnswer own = ReadAll(emsp, new SessionQuery(Driver: "ana"))
             .Single(each => each.Id == $"{cdr.Session}");
@@ -171,7 +169,7 @@ public sealed class SessionHistoryTests : IDisposable
     /// <summary>Derives what is owed from the effects alone.</summary>
     private static IEnumerable<(Cdr Cdr, Money Owed)> OwedByLedger()
     {
-        Effect[] effects = [.. s_chain.SelectMany(Node.Chain.HandlerLedger.EffectsOf)];
+        Effect[] effects = [.. s_chain.SelectMany(HandlerLedger.EffectsOf)];
         return
             from issued in effects.OfType<CdrIssued>()
             let ended = effects.OfType<DisputeEnded>()
@@ -181,24 +179,25 @@ public sealed class SessionHistoryTests : IDisposable
 
     private static long FeesByLedger()
     {
-        Effect[] effects = [.. s_chain.SelectMany(Node.Chain.HandlerLedger.EffectsOf)];
+        Effect[] effects = [.. s_chain.SelectMany(HandlerLedger.EffectsOf)];
         return effects.OfType<LegBroken>().Sum(fee => (effects.OfType<DisputeEnded>()
             .LastOrDefault(each => each.Session == fee.Broken.Leg)?.Owed
             ?? fee.Broken.Penalty).Amount);
     }
 
+    /// <summary>Lets a new company database book the chain, and searches it.</summary>
     private static List<SessionRowAnswer> ReadAll(SessionSources sources, SessionQuery query)
     {
-        List<SessionRowAnswer> rows = [];
-        for (string? next = $"{SessionCursor.First}"; next is not null;)
-        {
-            SessionHistoryAnswer page = new SessionHistory(sources, query, pageSize: 2)
-                .Read(SessionCursor.Parse(next), HorizonMs);
-            rows.AddRange(page.Items);
-            next = page.Next;
-        }
-
-        return rows;
+        using Unpacked folder = new();
+        using EmspStore store = new(folder.Path);
+        LedgerState state = sources.History.State;
+        HandlerLedger ledger =
+            new(sources.Self, () => state, () => state.Time, null!, null!, TimeProvider.System);
+        Bookkeeper keeper = new(ledger, new(ledger, store), () => sources, () => []);
+        keeper.Take(state);
+        SessionHistory history = Task.Run(() => SessionHistory.OpenAsync(
+            keeper, sources, query, TestContext.Current.CancellationToken)).Result;
+        return [.. history.ReadAll().Select(new SessionDescriber(sources).Describe)];
     }
 
     private HistoryView Index(ImmutableArray<AppliedBlock> chain)

@@ -5,7 +5,7 @@
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Facts } from '../answers';
   import { refreshMs } from '../locations/api';
-  import { boundsOf, totalsPace } from '../sessions/history';
+  import { boundsOf } from '../sessions/history';
   import Checklist from '../setup/Checklist.svelte';
   import { control, ledgerMs } from '../world';
   import Attention from './Attention.svelte';
@@ -29,8 +29,8 @@
   const from = $derived(boundsOf(String(days), $ledgerMs).from ?? '');
   const filter = $derived<Record<string, string>>({ from, ownDrivers: 'true' });
   const sold = resource(async (signal) => (isRunning
-    ? { days, totals: await control.within(totalsPace.timeoutMs).get('/session-history/totals', signal, filter) }
-    : null), totalsMs, totalsPace.restFactor);
+    ? { days, totals: await control.get('/session-history/totals', signal, filter) }
+    : null), totalsMs);
   const hasSold = $derived(Boolean(sold.data?.totals.sessions) || Boolean(sold.data?.totals.billed.length));
 </script>
 

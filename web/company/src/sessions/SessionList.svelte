@@ -19,8 +19,8 @@
   import { cash, control, dated, facts, language, ledgerMs, named } from '../world';
   import Driver from './Driver.svelte';
   import {
-    boundsOf, directionOf, isEstimate, loadPages, monthName, pagesPerLoad, recentMonths, sessionLink,
-    states, toneOf, totalsPace, type Row,
+    boundsOf, directionOf, isEstimate, loadPages, monthName, recentMonths, sessionLink, states,
+    toneOf, type Row,
   } from './history';
   import { label as nameOf, t } from './sessions.texts';
 
@@ -58,20 +58,17 @@
     return asked;
   }
 
-  let pagesMax = $state(pagesPerLoad);
+  let pagesMax = $state(1);
   const loaded = resource(async (signal) => {
     const pages = pagesMax;
     const asked = await readQuery(signal);
-    // A filter skips most records, so it needs the node's larger pages.
-    const size = asked.filter === '' ? { limit: 100 } : {};
-    const read = (page: string) => control.get('/session-history', signal, { ...asked.values, ...size, page });
+    const read = (page: string) => control.get('/session-history', signal, { ...asked.values, page });
     return { asked, ...await loadPages(read, pages) };
   }, 20_000);
   const summed = resource(async (signal) => {
     const asked = await readQuery(signal);
-    const patient = control.within(totalsPace.timeoutMs);
-    return { asked, ...await patient.get('/session-history/totals', signal, asked.values) };
-  }, 20_000, totalsPace.restFactor);
+    return { asked, ...await control.get('/session-history/totals', signal, asked.values) };
+  }, 20_000);
   // The table stays while a filter changes, because its search field has the focus.
   const history = {
     get data() { return loaded.data?.asked.scope === scope ? loaded.data : undefined; },
@@ -136,7 +133,7 @@
     {#if next !== null}
       <p class="note row spread">
         {$t('partial')}
-        <button type="button" class="button" onclick={() => (pagesMax += pagesPerLoad)}>
+        <button type="button" class="button" onclick={() => (pagesMax += 1)}>
           {$t('loadMore')}
         </button>
       </p>

@@ -16,12 +16,6 @@ export interface PayingCard { number: number; name: string; driver: string | nul
 /** Who pays: the company's driver at its own EVSE, the company, or another company. */
 export type Direction = 'own' | 'out' | 'in';
 
-/** A query loads this many pages by itself. Staff request the rest with a button. */
-export const pagesPerLoad = 10;
-
-/** The node reads every session of a range for its totals, so they can take long and must not keep it busy. */
-export const totalsPace = { timeoutMs: 600_000, restFactor: 20 };
-
 export const sessionLink = (id: string): string => link(['sessions', ...id.split('/')]);
 
 export function directionOf(row: Row, self: string): Direction {
@@ -78,7 +72,7 @@ export function recentMonths(nowMs: number): string[] {
 export const monthName = (month: string, language: string): string =>
   new Date(month).toLocaleDateString(language, { month: 'long', year: 'numeric', timeZone: 'UTC' });
 
-/** Reads up to `pagesMax` pages. A session that got its CDR between two pages is listed once. */
+/** Reads up to `pagesMax` pages. A session whose start changed between two pages is listed once. */
 export async function loadPages(
   read: (page: string) => Promise<Page>, pagesMax: number,
 ): Promise<Page> {

@@ -24,10 +24,10 @@ export const t = texts({
   ],
   export: ['Export', 'Exportar'],
   incomplete: [
-    'Sessions may be missing from the list, the totals and the export. This node lacks a part '
-    + 'of the network’s history, or has lost data of this time.',
-    'Podem faltar sessões na lista, nos totais e na exportação. Este nó não tem parte do '
-    + 'histórico da rede ou perdeu dados deste período.',
+    'Sessions may be missing from the list, the totals and the export. This node is still reading '
+    + 'its records, lacks a part of the network’s history, or has lost data of this time.',
+    'Podem faltar sessões na lista, nos totais e na exportação. Este nó ainda está lendo seus '
+    + 'registros, não tem parte do histórico da rede ou perdeu dados deste período.',
   ],
   partial: [
     'The list shows only the newest records so far. The totals and the export cover all of them.',

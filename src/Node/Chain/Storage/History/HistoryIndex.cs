@@ -60,8 +60,9 @@ public sealed class HistoryIndex : IDisposable
         HistoryReach.Table + HistoryRows.Tables + DayRows.Tables + NettingRows.Tables
         + EntryMarks.Tables + SealRows.Tables + StepRows.Tables + ReportRows.Tables
         + ChargeRows.Table + LineRows.Tables + ArchiveRows.Tables + CurrentRows.Table
-        + RevenueRows.Table + TripCompanyRows.Table +
+        + RevenueRows.Table +
         """
+        DROP TABLE IF EXISTS trip_companies;
         CREATE TABLE IF NOT EXISTS tip (
             only INTEGER PRIMARY KEY CHECK (only = 1),
             height INTEGER NOT NULL, digest BLOB NOT NULL) STRICT;

@@ -209,13 +209,12 @@ internal static class HistoryRows
     {
         byte[] id = transaction.Id.Digest.ToArray();
         Body body = transaction.Content.Body;
-        if (body is ProposeTrip trip)
+        if (body is ProposeTrip)
         {
             // Refused ones too: their page tells why.
             connection.Execute(
                 "INSERT OR REPLACE INTO trips VALUES (?1, ?2, ?3)",
                 entry.Index, id, RowHash.Of(Trips, Text(entry.Index), id));
-            TripCompanyRows.Write(connection, entry.Index, transaction.Content.Company, trip);
         }
 
         if (!entry.Outcome!.IsApplied)
