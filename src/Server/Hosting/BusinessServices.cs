@@ -293,6 +293,7 @@ internal sealed class BusinessServices : IAsyncDisposable
             () => Agreements.Books);
         Keeper.AddWorkers(Tasks);
         Bills = new DriverBills(Ledger, Keeper);
+        Bills.AddWorkers(Tasks);
         new LostMonth(Ledger, Store, Emsp, Bills).AddWorkers(Tasks);
     }
 }

@@ -64,6 +64,16 @@ public sealed class SessionSearchTests : IAsyncDisposable
         }
 
         await _world.MissAsync();
+
+        // No period ever nets this one, and then it leaves the state.
+        SessionId credited = (await _world.ChargeAsync(Payer.Member, 5)).Cdr!.Value;
+        Assert.True(_world.Submit(CpoId, new CreditCdr(credited)));
+        for (int week = 0; week < 12; week++)
+        {
+            await _world.PassAsync(TimeSpan.FromDays(6));
+        }
+
+        Assert.DoesNotContain(credited, _world.Network.Ledger.State.Cdrs.Keys);
         foreach (CompanyId company in s_companies)
         {
             await _world.KeeperOf(company).CatchUpAsync(Stop);
@@ -76,6 +86,27 @@ public sealed class SessionSearchTests : IAsyncDisposable
         }
 
         await AssertSearchesAsync(new(1), count: 10);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_own_session_whose_CPO_record_is_lost_is_listed_once(bool isUpgrade)
+    {
+        await _world.OpenAsync();
+        CpoSession session = await _world.ChargeAsync(Payer.OwnDriver, 4);
+        await _world.ChargeAsync(Payer.OwnDriver, 5);
+        await _world.KeeperOf(CpoId).CatchUpAsync(Stop);
+        _world.Network.CpoNode.Store.Write(
+            db => db.Execute("DELETE FROM cpo_sessions WHERE id = ?1", $"{session.Id}"));
+        Execute(
+            CpoId,
+            "DELETE FROM journal_places WHERE name GLOB 'listed-*';"
+                + (isUpgrade ? "DELETE FROM session_list" : ""));
+
+        Assert.All(
+            await _world.SumAsync(CpoId, new()),
+            each => Assert.Equal((2, 9_000), (each.Sessions, each.EnergyWh)));
     }
 
     [Fact]

@@ -23,6 +23,12 @@ public enum SumKind
     Members = 11,
     Purchases = 12,
     Payments = 13,
+
+    /// <summary>The lines of the drivers' bills, and their amounts, by the month's number.
+    /// </summary>
+    BillLines = 14,
+    BillNet = 15,
+    BillTax = 16,
 }
 
 /// <summary>A part of a sum that the journal keeps, so that no total reads every line.</summary>
@@ -41,6 +47,13 @@ public readonly record struct JournalSum(
     public static IEnumerable<JournalSum> Of(JournalLine line) => line.Before is { } before
         ? [.. Of(line, line.Item), .. Of(line, before).Select(each => each.Negated())]
         : Of(line, line.Item);
+
+    /// <summary>Returns what a line adds to the drivers' bills of its month.</summary>
+    public static JournalSum[] OfBill(JournalLine line)
+    {
+        JournalSum one = new(SumKind.BillLines, line.Period, 0, 0, line.Net.Currency.Code, 1);
+        return [one, one.For(SumKind.BillNet, line.Net), one.For(SumKind.BillTax, line.Tax)];
+    }
 
     /// <summary>Returns what a charge adds besides its amounts.</summary>
     public static IEnumerable<JournalSum> Count(ListedCharge charge)

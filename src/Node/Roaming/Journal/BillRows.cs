@@ -74,6 +74,12 @@ internal sealed class BillRows(SqliteConnection connection)
         SelectMarks + " WHERE number > ?1 AND retry_ms <= ?2 ORDER BY number LIMIT ?3",
         ReadMark, after, now.UnixMs, limit);
 
+    /// <summary>Lists the own drivers' ad hoc sessions below a number, the newest first.</summary>
+    public List<(long Number, LegId Leg)> ListAdHoc(long below, int limit) => connection.Select(
+        "SELECT number, leg FROM sessions WHERE is_ad_hoc AND number < ?1 "
+            + "ORDER BY number DESC LIMIT ?2",
+        row => (row.GetInt64(0), LegId.Parse(row.GetString(1))), below, limit);
+
     /// <summary>Lists the marks of this release that could not be priced.</summary>
     public List<BillMark> ListWaiting() =>
         connection.Select(SelectMarks + " WHERE tries > 0 AND since_ms IS NOT NULL", ReadMark);

@@ -30,6 +30,26 @@ internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
         }
     }
 
+    /// <summary>Reads and writes a page in each step, and returns whether the last one was reached.
+    /// </summary>
+    public async Task<bool> RepeatAsync(
+        int pagesMax, Func<(List<Action<BillRows>> Writes, bool IsLast)> read, CancellationToken ct)
+    {
+        bool isDone = false;
+        for (int pages = 0; pages < pagesMax && !isDone; pages++)
+        {
+            await StepAsync(WritePageAsync, ct);
+        }
+
+        return isDone;
+
+        Task WritePageAsync()
+        {
+            (List<Action<BillRows>> writes, isDone) = read();
+            return WriteEachAsync(writes, (rows, write) => write(rows), ct);
+        }
+    }
+
     /// <summary>
     /// Applies the credits outside the ledger to the drivers' bills and to the CPO's revenue. Call
     /// it regularly, because a credit can arrive before the node knows its charge.

@@ -29,6 +29,7 @@ internal sealed class Bookkeeper(
     private const string ScanReason = "listed-reason";
     private const string SessionMs = "listed-ms";
     private const string SessionSequence = "listed-sequence";
+    private const string DriverBelow = "listed-driver";
     private const string Settled = "settled";
 
     // These have the height of the newest change. After a crash, the state names them again.
@@ -76,7 +77,8 @@ internal sealed class Bookkeeper(
     public async Task<bool> CatchUpAsync(CancellationToken ct, int pagesMax = int.MaxValue)
     {
         await (_follower?.CatchUpAsync(ct) ?? Task.CompletedTask);
-        bool isComplete = await ScanAsync(pagesMax, ct) & await CountSessionsAsync(pagesMax, ct);
+        bool isComplete = await ScanAsync(pagesMax, ct) & await CountSessionsAsync(pagesMax, ct)
+            && await ListDriversAsync(pagesMax, ct);
         if (pagesMax == int.MaxValue)
         {
             await ComparePeriodsAsync(ct);
@@ -189,23 +191,23 @@ internal sealed class Bookkeeper(
         return store.StepAsync(() => BookLegsAsync(legs, ct), ct);
     }
 
-    /// <summary>Lists the own drivers' sessions from their records, where the history lacks them.
-    /// </summary>
-    private async Task ListDriversAsync(CancellationToken ct)
-    {
-        for (long? before = long.MaxValue; before is not null;)
+    /// <summary>Lists the own drivers' earlier sessions that no other record has, once.</summary>
+    private Task<bool> ListDriversAsync(int pagesMax, CancellationToken ct) => store.RepeatAsync(
+        pagesMax,
+        () =>
         {
-            await store.StepAsync(ListPageAsync, ct);
-
-            Task ListPageAsync()
-            {
-                SessionSources records = sources();
-                var page = records.Emsp!.List(new(null, null, null, null, before, PageSize));
-                before = page.LastOrDefault()?.Number;
-                return WriteAsync(page.ConvertAll(new Listing(records, ledger.Now()).Prepare), ct);
-            }
-        }
-    }
+            long below = store.Read(rows => rows.Journal.FindPlace(DriverBelow)) ?? long.MaxValue;
+            var page = store.Read(rows => rows.ListAdHoc(below, PageSize));
+            long next = page.Count < PageSize ? 0 : page[^1].Number;
+            Listing listing = new(sources(), ledger.Now());
+            return (
+                below == 0 ? [] : [
+                    .. page.Select(each => listing.FillIn(each.Leg)),
+                    rows => rows.Journal.SetPlace(DriverBelow, next),
+                ],
+                next == 0);
+        },
+        ct);
 
     /// <summary>Reads the whole history: at first, after a restore, and once it is complete.
     /// </summary>
@@ -224,14 +226,10 @@ internal sealed class Bookkeeper(
                 return below == 0;
             }
 
+            // Period 0 has the CDRs that were credited before any period could net them.
             ChargePage page = ChargePage.ReadOf(
-                history, ledger.Self, 1, history.State.OpenPeriodNumber, below, PageSize);
+                history, ledger.Self, 0, history.State.OpenPeriodNumber, below, PageSize);
             await BookPageAsync(page, ct);
-            if (page.Next is null && !records.IsComplete)
-            {
-                await ListDriversAsync(ct);
-            }
-
             await WriteAsync([rows => Save(rows.Journal, page.Next ?? 0)], ct);
         }
 
@@ -279,30 +277,23 @@ internal sealed class Bookkeeper(
     }
 
     /// <summary>Lists and counts the finished ad hoc sessions at the company's EVSEs.</summary>
-    private async Task<bool> CountSessionsAsync(int pagesMax, CancellationToken ct)
+    private Task<bool> CountSessionsAsync(int pagesMax, CancellationToken ct)
     {
-        bool isDone = false;
-        for (int pages = 0; pages < pagesMax && !isDone; pages++)
-        {
-            await store.StepAsync(CountPageAsync, ct);
-        }
+        return store.RepeatAsync(pagesMax, ReadPage, ct);
 
-        return isDone;
-
-        Task CountPageAsync()
+        (List<Action<BillRows>>, bool) ReadPage()
         {
             SessionSources records = sources();
             ChangePlace place = store.Read(rows => new ChangePlace(
                 rows.Journal.FindPlace(SessionMs) ?? 0,
                 rows.Journal.FindPlace(SessionSequence) ?? 0));
             var page = records.Cpo?.ListFinished(place, PageSize) ?? [];
-            isDone = page.Count < PageSize;
             List<CpoSession> sessions = [.. page.Select(each => each.Session).OfType<CpoSession>()];
             List<Action<BillRows>> writes =
                 sessions.ConvertAll(new Listing(records, ledger.Now()).Prepare);
-            return WriteAsync(
+            return (
                 page is [.., var last] ? [.. writes, rows => Save(rows, sessions, last.Place)] : [],
-                ct);
+                page.Count < PageSize);
         }
 
         static void Save(BillRows rows, List<CpoSession> sessions, ChangePlace place)

@@ -2,6 +2,7 @@ using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Journal;
@@ -13,6 +14,10 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper)
     private readonly BillStore _store = keeper.Store;
 
     public BillMonth Current => BillMonth.Of(ledger.State(), ledger.Now());
+
+    public void AddWorkers(Supervisor tasks) => tasks.Add(Worker.Every(
+        "sums of drivers' bills", JournalLimits.BookingInterval, ct => AddUpAsync(Current, ct),
+        SaleBooking.Retry));
 
     /// <inheritdoc cref="Bookkeeper.BookMarksAsync"/>
     public Task BookAsync(CancellationToken ct) => keeper.BookMarksAsync(ct);
@@ -78,23 +83,42 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper)
     public async Task<DriverBillsAnswer> SumAsync(BillMonth month, CancellationToken ct)
     {
         await keeper.BookMarksAsync(ct);
-        SortedDictionary<Currency, BillTotalAnswer> sums = [];
-        foreach (JournalLine line in List(month))
-        {
-            Money zero = Money.Zero(line.Net.Currency);
-            BillTotalAnswer sum = sums.GetValueOrDefault(zero.Currency) ?? new(0, zero, zero, zero);
-            sums[zero.Currency] = new(
-                sum.Lines + 1, sum.Net + line.Net, sum.Tax + line.Tax,
-                sum.Total + line.Net + line.Tax);
-        }
-
+        await AddUpAsync(month, ct);
+        BillTotalAnswer[] totals = _store.Read(rows => Sum(rows, SumKind.BillLines)
+            .Zip(Sum(rows, SumKind.BillNet), Sum(rows, SumKind.BillTax))
+            .Select(x => new BillTotalAnswer(
+                x.First.Amount, x.Second, x.Third, x.Second + x.Third))
+            .ToArray());
         LedgerState state = ledger.State();
         int unpriced = _store.Read(rows => rows.ListWaiting())
             .Count(each => BillMonth.Of(state, each.Since!.Value) == month);
         return new DriverBillsAnswer(
             $"{month}", BillMonth.ZoneOf(state), month.First < Current.First, IsClosed(month),
-            [.. sums.Values], unpriced, MayRepeat(month),
+            totals, unpriced, MayRepeat(month),
             Complete: month.First > Current.First || !keeper.Sources.MayLackSales(month),
             _store.Read(rows => rows.ListBilledMonths().Except(rows.ListExported()).ToArray()));
+
+        Money[] Sum(BillRows rows, SumKind kind) =>
+            JournalSum.Amounts(rows.Journal.Sum(kind, month.Number, month.Number + 1));
     }
+
+    /// <summary>Adds a month's new lines to its sums. These follow behind the lines, so that they
+    /// also get the lines of earlier releases.</summary>
+    private Task<bool> AddUpAsync(BillMonth month, CancellationToken ct) => _store.RepeatAsync(
+        int.MaxValue,
+        () =>
+        {
+            string place = $"summed-{month}";
+            List<JournalLine> page = _store.Read(rows => rows.Journal.List(
+                JournalAccount.Drivers, month.Number, rows.Journal.FindPlace(place) ?? 0,
+                JournalLimits.PageSize));
+            return (page is [] ? [] : [Add], page.Count < JournalLimits.PageSize);
+
+            void Add(BillRows rows)
+            {
+                rows.Journal.Add(page.SelectMany(JournalSum.OfBill));
+                rows.Journal.SetPlace(place, page[^1].Number);
+            }
+        },
+        ct);
 }

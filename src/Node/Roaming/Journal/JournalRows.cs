@@ -132,6 +132,21 @@ internal sealed class JournalRows(SqliteConnection db)
 
     public long CountRecovered() => db.Number("SELECT count(*) FROM journal_recovered");
 
+    public void Add(IEnumerable<JournalSum> sums)
+    {
+        foreach (JournalSum sum in
+            sums.GroupBy(x => x with { Value = 0 }, (key, same) => key with
+            {
+                Value = same.Sum(each => each.Value),
+            }))
+        {
+            db.Execute(
+                "INSERT INTO journal_sums VALUES (?1, ?2, ?3, ?4) "
+                    + "ON CONFLICT DO UPDATE SET value = value + ?4",
+                (int)sum.Kind, sum.At, ClassOf(sum), sum.Value);
+        }
+    }
+
     /// <summary>Adds up a range of <see cref="JournalSum.At"/>. The results have its start.
     /// </summary>
     public List<JournalSum> Sum(SumKind kind, long from, long until) => db.Select(
@@ -181,16 +196,5 @@ internal sealed class JournalRows(SqliteConnection db)
                 RowHash.Check(Table, HashKeyOf(place, row.GetString(2)), row.Blob(8), row.Blob(9)));
         item = item with { Driver = row.TextOrNull(6), DriverName = row.TextOrNull(7) };
         return place with { Sequence = sequence, BookedAt = at, Item = item, Before = before };
-    }
-
-    private void Add(IEnumerable<JournalSum> sums)
-    {
-        foreach (JournalSum sum in sums)
-        {
-            db.Execute(
-                "INSERT INTO journal_sums VALUES (?1, ?2, ?3, ?4) "
-                    + "ON CONFLICT DO UPDATE SET value = value + ?4",
-                (int)sum.Kind, sum.At, ClassOf(sum), sum.Value);
-        }
     }
 }

@@ -53,23 +53,33 @@ internal sealed class ListRows(SqliteConnection db)
         if (charge is null)
         {
             db.Execute("DELETE FROM session_list WHERE key = ?1", key);
-            return;
         }
-
-        byte[] bytes = ListedCharge.Codec.Encode(charge);
-        byte[] hash = RowHash.Of(Table, key, bytes);
-        (bool IsSame, long KeepUntilMs)[] old = [.. db.Select(
-            "SELECT bytes = ?2 AND sha256 = ?3 AND driver IS ?4, ifnull(keep_until_ms, 0) "
-                + "FROM session_list WHERE key = ?1",
-            row => (row.GetBoolean(0), row.GetInt64(1)),
-            key, bytes, hash, CardTables.OrNull(charge.Driver))];
-        if (old is not [(true, _)])
+        else
         {
-            long keepUntilMs =
-                old is [(_, var ms)] ? ms : now.Plus(EmspLimits.SessionKept).UnixMs;
-            Insert(Table, key, charge, keepUntilMs, bytes, hash);
+            PutRow(key, charge, now);
         }
     }
+
+    public void PutRow(string key, ListedCharge charge, Timestamp now)
+    {
+        byte[] bytes = ListedCharge.Codec.Encode(charge);
+        byte[] hash = RowHash.Of(Table, key, bytes);
+        if (db.Number(
+            "SELECT count(*) FROM session_list "
+                + "WHERE key = ?1 AND bytes = ?2 AND sha256 = ?3 AND driver IS ?4",
+            key, bytes, hash, CardTables.OrNull(charge.Driver)) == 0)
+        {
+            // A session that nobody has authorized can have the times of a wrong clock.
+            Timestamp from = charge.Driver is null ? now : charge.At;
+            Insert(Table, key, charge, from.Plus(EmspLimits.SessionKept).UnixMs, bytes, hash);
+        }
+    }
+
+    /// <summary>Returns whether a session began at an EVSE within a time.</summary>
+    public bool HasAny(EvseId evse, Timestamp from, Timestamp last) => db.Number(
+        "SELECT count(*) FROM session_list WHERE evse = ?1 AND started_ms BETWEEN ?2 AND ?3 "
+            + "AND type = ?4",
+        $"{evse}", from.UnixMs, Math.Max(from.UnixMs, last.UnixMs - 1), (int)ChargeType.AdHoc) > 0;
 
     /// <summary>Adds a row to this table, or to a temporary one with the same columns.</summary>
     public void Insert(

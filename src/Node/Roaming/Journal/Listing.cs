@@ -72,27 +72,50 @@ internal sealed class Listing(SessionSources sources, Timestamp now)
         }
     }
 
-    /// <summary>Reads an own driver's ad hoc session, and returns the write.</summary>
-    public Action<BillRows> Prepare(DriverSession? session)
+    /// <summary>Reads an own driver's session that has changed, and returns the write.</summary>
+    public Action<BillRows> Prepare(DriverSession? session) =>
+        FindLocal(session) is { IsOpen: false, NeedsReview: false } local
+            ? Prepare(local)
+            : FillIn(session);
+
+    /// <inheritdoc cref="FillIn(DriverSession)"/>
+    public Action<BillRows> FillIn(LegId leg)
     {
-        if (session is not { Authorization: { } grant, Voucher: not null, HasStarted: true })
+        try
+        {
+            return FillIn(sources.FindSession(leg));
+        }
+        catch (StoreCorruptException)
         {
             return _ => { };
         }
-
-        bool isOwn = session.Owner == sources.Self;
-        if (isOwn && sources.Cpo?.FindByGrant(grant) is { } local)
-        {
-            return local is { IsOpen: false, NeedsReview: false } ? Prepare(local) : _ => { };
-        }
-
-        // A waived session without the CPO's record has moved to another payer.
-        bool isListed = isOwn ? !session.IsWaived : session.Cdr is not null;
-        return isListed ? Prepare($"{session.Leg}", Price(_finder.Of(session))) : _ => { };
     }
 
     private static LegId? FindLeg(CpoSession session) =>
         session.Reservation is null ? session.Voucher?.Leg : null;
+
+    /// <summary>Lists an own driver's ad hoc session whose CDR or CPO record this node has lost.
+    /// The eMSP's record has fewer details, so it replaces no row and changes no sum.</summary>
+    private Action<BillRows> FillIn(DriverSession? session)
+    {
+        // A waived session without the CPO's record has moved to another payer.
+        if (session is not { Voucher: not null, HasStarted: true }
+            || (session.Owner == sources.Self ? session.IsWaived : session.Cdr is null)
+            || session.Describe() is not { } known
+            || sources.Emsp!.Bills.Read(x => x.Listed.HasAny(known.Evse, known.StartedAt, known.At))
+            || FindLocal(session) is not null)
+        {
+            return _ => { };
+        }
+
+        ListedCharge row = sources.List(Price(_finder.Of(session)));
+        return rows => rows.Listed.PutRow($"{session.Leg}", row, now);
+    }
+
+    private CpoSession? FindLocal(DriverSession? session) =>
+        session is { Authorization: { } grant } && session.Owner == sources.Self
+            ? sources.Cpo?.FindByGrant(grant)
+            : null;
 
     private CompanyCharge Price(CompanyCharge charge) => new ChargePricer(sources).Price(charge);
 
