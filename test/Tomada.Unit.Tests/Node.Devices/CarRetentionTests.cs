@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Tomada.DeviceApi;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Roaming.Emsp;
@@ -77,6 +78,21 @@ public sealed class CarRetentionTests : IDisposable
         RunAfter(2 * s_hour);
         Assert.Null(_devices.FindReservation(trip));
         Assert.Empty(_devices.ReadEvents());
+    }
+
+    [Fact]
+    public void An_itinerary_that_arrives_during_an_erasure_is_not_stored()
+    {
+        MessageId request = new(Guid.CreateVersion7());
+        _devices.PutReservation(Car, request, [2]);
+        KeptReservation read = _devices.FindReservation(Car, request)!;
+        _devices.Erase(Car, _ => false, _now);
+        int rows = _devices.ReadEvents().Count;
+
+        _devices.PutItinerary(read, JsonElement.Parse("""{"to":"Rua das Orquideas"}"""));
+
+        Assert.Null(_devices.FindReservation(Car, request));
+        Assert.Equal(rows, _devices.ReadEvents().Count);
     }
 
     private void RunAfter(TimeSpan time)
