@@ -155,6 +155,20 @@ public sealed class DelayTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_freed_EVSE_can_be_reserved_again()
+    {
+        await ReserveAsync();
+        await FreeSoonestAsync();
+        await _network.Time.PassAsync(1);
+
+        AlternativeBody same =
+            Assert.Single((await ShowAsync()).Alternatives!.Value, each => each.Evse == s_evse);
+        await ConfirmAsync(SendAsync(RequestOp.Replace, new ReplaceRequest(
+            _leg.Trip, [new(same.Evse, same.Window, same.EnergyWh)], Leg: _leg.Number)));
+        Assert.Null((await ShowAsync()).Alternatives);
+    }
+
+    [Fact]
     public async Task A_driver_who_charges_next_to_the_freed_EVSE_gets_no_alert()
     {
         await ReserveAsync();

@@ -18,6 +18,10 @@ internal static class Offers
     {
         Trip trip = state.Trips[broken.Trip];
         LegRequest request = trip.Legs[broken.Number - 1].Request;
+
+        // An EVSE that was only freed still works, so the driver can reserve it again.
+        EvseId? failed =
+            trip.Legs[broken.Number - 1].State == LegState.Unused ? null : request.Evse;
         AlternativeQuery query = new()
         {
             From = PlaceOf(state, state.Evses[request.Evse].Published),
@@ -33,7 +37,7 @@ internal static class Offers
         IEnumerable<AlternativeEvse> all = ledger.Locations(state).Tree.Within(Around(query.From))
             .SelectMany(location => location.Evses)
             .Select(each => state.Evses.GetValueOrDefault(each.Evse)).OfType<Evse>()
-            .Where(evse => state.IsOffered(evse, now) && evse.Published.Evse != request.Evse)
+            .Where(evse => state.IsOffered(evse, now) && evse.Published.Evse != failed)
             .Where(evse => prices.RetailAt(evse.Published.Evse)?.IsAllowed != false)
             .Where(evse => !isOnMap || HasRoad(evse))
             .Select(evse => new AlternativeEvse(
