@@ -22,9 +22,9 @@ test.each([
 
 test.each([
   ['America/Cuiaba', '31 Dec 2026, 23:30 UTC−4'],
-  ['America/Recife', '01 Jan 2027, 00:30 UTC−3'],
-  [undefined, '01 Jan 2027, 00:30 UTC−3'],
-])('a receipt from %s names its zone: %s', (zone, text) => {
+  ['America/Recife', '01 Jan 2027, 00:30'],
+  [undefined, '01 Jan 2027, 00:30'],
+])('a receipt from %s names only a zone that differs: %s', (zone, text) => {
   expect(get(datedMoment)('2027-01-01T03:30:00Z', zone)).toBe(text);
 });
 

@@ -58,9 +58,9 @@ export const hour = derived(part, ($part) => (at: string, zone?: string, always 
 export const moment = derived([part, hour], ([$part, $hour]) =>
   (at: string, zone?: string, always = false) => `${$part(at, 'date', zone)}, ${$hour(at, zone, always)}`);
 
-/** "27 Dec 2026, 08:10 UTC−3". It always names the zone, because it may be printed. */
+/** "27 Dec 2026, 08:10", likewise. */
 export const datedMoment = derived([part, hour], ([$part, $hour]) =>
-  (at: string, zone?: string) => `${$part(at, 'day', zone)}, ${$hour(at, zone, true)}`);
+  (at: string, zone?: string) => `${$part(at, 'day', zone)}, ${$hour(at, zone)}`);
 
 /** "27 Dec, 08:10–09:00", like `hour`. If the clocks change in between, each end names its zone. */
 export const period = derived([part, hour, moment], ([$part, $hour, $moment]) =>

@@ -54,7 +54,7 @@
         <dt>{$t('reference')}</dt>
         <dd>
           <span class="mono">{referenceOf(receipt.id)}</span>
-          <Copy value={cdr ?? receipt.id} what={$t('reference')} />
+          <Copy value={referenceOf(receipt.id)} what={$t('reference')} />
         </dd>
       </dl>
       {#if cost}<Breakdown {receipt} total={cost} />{/if}

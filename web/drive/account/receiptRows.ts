@@ -1,10 +1,10 @@
-import { money, short, type Language } from '../../shared/format';
+import { money, type Language } from '../../shared/format';
 import { fromBilled, itemize } from '../../shared/priceLines';
 import type { Amount, Receipt } from './api';
 import { t } from './receipts.texts';
 
-/** All stops of a trip have its id, so the reference ends with the stop's number. */
-export const referenceOf = (id: string) => id.replace(/^[^/]+/, (hash) => short(hash));
+/** Staff find the session by this text. All stops of a trip have its id, so their numbers stay. */
+export const referenceOf = (id: string) => id.replace(/^(\w{8})\w+/, '$1').toUpperCase();
 
 /** Returns the lines of a receipt. They include tax, and add up to the total, also after a refund. */
 export function rowsOf({ details, retail, original, energyWh }: Receipt, total: Amount, language: Language) {

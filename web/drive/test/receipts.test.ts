@@ -13,7 +13,7 @@ const details = {
 };
 
 test('the stops of one trip have different references', () => {
-  expect([1, 2].map((n) => referenceOf(`${'ab'.repeat(32)}/${n}`))).toEqual(['abababab…/1', 'abababab…/2']);
+  expect([1, 2].map((n) => referenceOf(`${'ab'.repeat(32)}/${n}`))).toEqual(['ABABABAB/1', 'ABABABAB/2']);
 });
 
 test('the rows have the price with tax, and add up after a cap and a refund', () => {
