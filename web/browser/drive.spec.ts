@@ -259,11 +259,12 @@ test('a double tap reserves once, and a second phone shows a delay and a longer 
 });
 
 test('a lost stop that one phone cancels raises no more alert on the other', async ({
-  page, browser, companies: [company, , owner],
+  page, browser, companies: [owner, company],
 }) => {
   await signIn(page, company, 'trip-dropped');
   const other = await secondPhone(browser, page, company);
-  await page.goto(`${company.address}/drive#/location/br-ccc/palmares-br-101`);
+  // No other charger is near this one.
+  await page.goto(`${company.address}/drive#/location/br-aaa/serrinha-br-116`);
   await button(page, 'Reserve for later').click();
   const { ledgerNow } = await ask(owner, '/status') as { ledgerNow: string };
   await dialog(page).getByLabel('Start').fill(localInput(Date.parse(ledgerNow) + 22 * 86_400_000));
@@ -274,6 +275,9 @@ test('a lost stop that one phone cancels raises no more alert on the other', asy
   await tab(other, 'Account');
   await expect(other.getByRole('alert')).toContainText('The operator canceled your reservation');
 
+  // There is no route to plan again.
+  await expect(page.getByRole('alert').getByRole('link', { name: 'Find a charger' }))
+    .toHaveAttribute('href', '#/map');
   await button(page.getByRole('alert'), 'Cancel stop').click();
   await button(dialog(page), 'Cancel stop').click();
   await expect(states(page)).toHaveText(['Canceled by the operator']);
@@ -507,8 +511,10 @@ async function planVan(page: Page, from: string, to: string): Promise<void> {
 }
 
 /** Starts the charger whose page is open, and charges until the trip's page shows the energy. */
-async function chargeAdHoc(page: Page, company: Company): Promise<void> {
-  await button(page, 'Start charging').waitFor();
+async function chargeAdHoc(page: Page, company: Company, isReserved = false): Promise<void> {
+  const terms = page.getByText('the reserved price and limits do not apply');
+  await expect(button(page, 'Start charging')).toBeEnabled();
+  await expect(terms).toHaveCount(Number(isReserved));
   const evse = decodeURIComponent(page.url().split('#/charge/')[1] ?? '');
   await button(page, 'Start charging').click();
   await expect(heading(page, 'Plug in your car')).toBeVisible();
@@ -517,6 +523,8 @@ async function chargeAdHoc(page: Page, company: Company): Promise<void> {
     car.draw(12_000, 22_000);
     await expect(page.getByText('12.0 kWh', { exact: true })).toBeVisible();
     await expect(page.getByText(/^Charge to \d+% here/)).toBeInViewport();
+    await expect(page.getByText('Maximum', { exact: true }).filter({ visible: true })).toHaveCount(1);
+    await expect(terms).toHaveCount(Number(isReserved));
     await glance(page, 'an ad hoc session on a trip');
   } finally {
     car.unplug();
@@ -531,7 +539,7 @@ test('a driver who charges early has her reservation canceled', async ({ page, c
   await expect(next(page)).toBeVisible();
   const trip = page.url();
   await page.getByRole('link', { name: 'Already there? Start early' }).click();
-  await chargeAdHoc(page, company);
+  await chargeAdHoc(page, company, true);
 
   await expect(heading(page, 'Charging ended')).toBeVisible();
   await page.goto(trip);

@@ -14,7 +14,10 @@
   import type { Evse } from '../node';
   import { noPlan } from '../ownPrices';
   import { rejectionText } from '../rejections';
-  import { zoneOf } from '../trips/places';
+  import { isReserved, nextStop } from '../trips/model';
+  import { siteOf, zoneOf } from '../trips/places';
+  import { trips } from '../trips/store.svelte';
+  import { t as tripText } from '../trips/trips.texts';
   import { t } from './charge.texts';
   import type { QuoteReply } from './contract';
   import { describeConnector } from './describe';
@@ -61,6 +64,12 @@
   const isReserving = $derived(driver.orders.some((each) => each.operation === 'charge'));
   const isReady = $derived(offer !== undefined && isCurrent
     && (tariff !== undefined || offer.leg !== undefined));
+
+  const isBesideReservation = $derived.by(() => {
+    const now = driver.now(Date.now());
+    return trips.journeys(now).map(({ stops }) => nextStop(stops, now))
+      .some((stop) => stop && isReserved(stop, now) && siteOf(stop.evse) === siteOf(evseId));
+  });
 
   function tariffOf({ quote }: QuoteReply) {
     return network.pricesOf(evseId, quote);
@@ -153,6 +162,7 @@
 {:else if !offer}
   <p class="soft" role="status">{$t('loadingPrice')}</p>
 {:else if !offer.leg}
+  {#if isBesideReservation}<p class="note">{$tripText('early.terms')}</p>{/if}
   {#if offer.leaveBy}
     {const isPast = $derived(Date.parse(offer.leaveBy) <= driver.now(Date.now()))}
     <p class="note">

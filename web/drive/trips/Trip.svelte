@@ -47,8 +47,9 @@
   const route = $derived(trip.itinerary?.route);
   const next = $derived(trip.state === 'WAITING' ? undefined : nextStop(stops, now));
   // An early start, or one at the next charger, is an ad hoc session in place of the reservation.
-  const isStarted = $derived([...sessions.waiting, ...sessions.running].some((each) =>
+  const started = $derived([...sessions.waiting, ...sessions.running].find((each) =>
     next !== undefined && (each.leg ? each.leg === next.leg : siteOf(each.evse) === siteOf(next.evse))));
+  const isStarted = $derived(started !== undefined);
   const isCharging = $derived(next !== undefined && statusOf(next, now) === 'charging');
   const open = $derived(trip.state === 'WAITING' ? [] : stops.filter((each) => isOpen(each, now)));
   /** Only these come before the next stop, so that a result cannot push Start off the screen. */
@@ -174,9 +175,13 @@
         <strong>{$alertText(stop)}</strong>
         {#if replacementsOf(stop, now).length === 0}
           <p>{$t('problem.none')}</p>
-          <button type="button" class="button" onclick={() => planner.resume(journey)}>
-            {$t('rest.plan')}
-          </button>
+          {#if route}
+            <button type="button" class="button" onclick={() => planner.resume(journey)}>
+              {$t('rest.plan')}
+            </button>
+          {:else}
+            <a class="button" href="#/map">{$t('problem.find')}</a>
+          {/if}
         {:else}
           <button
             type="button"
@@ -226,8 +231,12 @@
             </p>
           {/if}
         {/if}
-        <StopFacts stop={next} />
-        <StopDetails stop={next} {isBusy} change={(kind) => void change(kind, next)} />
+        {#if started && !started.leg && !next.isUnreserved}
+          <p class="note">{$t('early.terms')}</p>
+        {:else}
+          <StopFacts stop={next} />
+          <StopDetails stop={next} {isBusy} change={(kind) => void change(kind, next)} />
+        {/if}
       </section>
     {:else}
       {@render notices()}

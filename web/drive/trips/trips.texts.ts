@@ -32,6 +32,10 @@ export const t = texts({
   current: ['Current stop', 'Parada atual'],
   notDue: ['Your reservation begins on {time}.', 'Sua reserva começa em {time}.'],
   early: ['Already there? Start early', 'Já chegou? Comece antes'],
+  'early.terms': [
+    'This charge does not use your reservation, so the reserved price and limits do not apply.',
+    'Esta recarga não usa a sua reserva, então o preço e os limites da reserva não valem.',
+  ],
   stops: ['Stops', 'Paradas'],
   charger: ['Charger {label}', 'Carregador {label}'],
   promised: [
@@ -187,6 +191,7 @@ export const t = texts({
     'Seu carregador em {place} está fora de serviço. Sua reserva para {time} continua válida.',
   ],
   'problem.choose': ['Choose another charger', 'Escolher outro carregador'],
+  'problem.find': ['Find a charger', 'Procurar um carregador'],
   'problem.none': [
     'No charger nearby is available at that time.',
     'Nenhum carregador próximo está disponível nesse horário.',
