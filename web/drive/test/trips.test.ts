@@ -9,12 +9,13 @@ import { rejectionText } from '../rejections';
 import { Stored } from '../stored.svelte';
 import {
   changesOf, checkOf, compareOptions, hasUsedReservation, isChanged, leftWith, moveOf, replacing, stillHolds,
+  type Change,
 } from '../trips/changes';
 import { cancellationText, period } from '../trips/format';
-import { arrivalsAt, isAtRisk, lateStops } from '../trips/late';
+import { arrivalsAt, delayedUntil, isAtRisk, lateStops } from '../trips/late';
 import {
   activeOf, alertsOf, hasOwnNotes, journeyOf, journeysOf, merge, nextStop, receiptIdsOf, statusOf, withRecord,
-  type Stop, type Trip, usefulLimits,
+  replacementsOf, type Note, type Stop, type Trip, usefulLimits,
 } from '../trips/model';
 import { withVisits, type Charge } from '../trips/visits';
 
@@ -235,6 +236,23 @@ describe('a trip', () => {
     });
     expect([Object.keys(replaced.notes ?? {}), hasOwnNotes(replaced)]).toEqual([['a/1', 'a/2'], true]);
   });
+
+  test.each<[Note]>([[{ late: { arrival: iso(11), at: iso(9) } }], [{ stayUntil: iso(15) }]])(
+    'has one delay on two phones after the second, unaware of it, has noted %j', (note) => {
+      const late = { arrival: iso(12), at: iso(8) };
+      const read = (phone: Trip, notes: Trip['notes']) => merge(phone, {
+        trip: 'a', state: 'CONFIRMED', request: 'r', legs: [], itinerary: { stops: [], notes },
+      });
+      const phone = (own: Note) => trip('a', [stop('a/1', 10)], { notes: { 'a/1': own } });
+      // The second phone's itinerary reaches the node last, so the first sends its notes again.
+      const first = read(phone({ late }), { 'a/1': note });
+      expect(hasOwnNotes(first)).toBe(true);
+
+      for (const each of [first, phone(note)].map((known) => read(known, first.notes))) {
+        expect(visited(each, []).stops.map(delayedUntil)).toEqual([iso(12)]);
+        expect([each.notes, hasOwnNotes(each)]).toEqual([{ 'a/1': { ...note, late } }, false]);
+      }
+    });
 });
 
 describe('a change', () => {
@@ -385,6 +403,21 @@ describe('a change', () => {
     expect(moveOf(change!, to, { name: '', address: '' })).toMatchObject({
       trip: 'a', leg: 2, legs: [to], itinerary: { stops: [{ price: brl(6198), replaces: 'a/2' }] },
     });
+  });
+
+  test.each<[string, Partial<Stop>, string, string[]]>([
+    ['another charger', {}, by.evse, ['br-bbb/one']],
+    ['a later time', {}, 'br-bbb/one', [by.evse]],
+    ['another charger after a fault', { state: 'BROKEN', alternatives: [] }, 'br-aaa/x', [by.evse]],
+  ])('to %s leaves chargers to change to', (_, more, evse, expected) => {
+    const first = root([more]);
+    Object.assign(first.itinerary!.stops[0]!, { others: [by], price: brl(6198) });
+    const to = { evse, window: hour(13), energyWh: 20_000 };
+    const change = { leg: 'a/1', stop: journey(first).stops[0]!, planned: {} } as Change;
+    const { itinerary } = moveOf(change, to, { name: '', address: '' });
+    const moved = trip('b', [stop('b/1', 13, { evse })], { itinerary, within: itinerary.within });
+    expect(replacementsOf(journey(first, moved).stops[0]!, at(12)).map((each) => each.evse))
+      .toEqual(expected);
   });
 
   test('cancels what the ledger cannot replace', () => {

@@ -1,13 +1,13 @@
 // What a change means for the rest of a trip. Nothing here does any IO.
-import type { Alternative, CheckReply, Leg, OtherStop, PlanRequest, Sent, StopChange } from '../contract';
+import type { Alternative, CheckReply, Leg, PlanRequest, Sent, StopChange } from '../contract';
 import { Limits } from '../limits';
 import { delayedUntil } from './late';
 import {
   batteryOf, isHeld, isOpen, isReserved, isUsed, lastUsed, lossFactor, numberOf, statusOf, tripOf,
-  type Itinerary, type Journey, type Planned, type ShownStop,
+  type Itinerary, type Journey, type Other, type Planned, type ShownStop,
 } from './model';
 
-export type Candidate = Alternative | OtherStop;
+export type Candidate = Alternative | Other;
 
 /** Another charger for a stop. */
 export interface Swap {
@@ -199,7 +199,13 @@ export function stillHolds(shown: readonly StopChange[], fresh: readonly StopCha
 export function moveOf({ stop, planned }: Change, to: Leg, spot: Pick<Planned, 'name' | 'address'>) {
   const within = { trip: tripOf(stop), leg: numberOf(stop) };
   const reserved = { until: to.window.until, energyWh: to.energyWh };
-  const itinerary: Itinerary = { within, stops: [{ ...spot, ...planned, reserved, replaces: stop.leg }] };
+  // The driver can change again, also back. A check finds the window that each charger has free.
+  const { evse, energyWh, alternatives, planned: { others: old, price } = {} } = stop;
+  const back = price && !alternatives ? [{ evse, energyWh, price }] : [];
+  const others = old && [...back, ...old].filter((each) => each.evse !== to.evse)
+    .map((each) => ({ ...each, window: to.window }));
+  const itinerary: Itinerary =
+    { within, stops: [{ ...spot, ...planned, others, reserved, replaces: stop.leg }] };
   return { ...within, legs: [to], itinerary };
 }
 

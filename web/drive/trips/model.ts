@@ -34,6 +34,8 @@ export interface Stop {
   isExtended?: boolean;
 }
 
+export type Other = Pick<OtherStop, 'evse' | 'window' | 'energyWh' | 'price'>;
+
 /** What the plan said about a stop. The ledger has none of it. */
 export interface Planned {
   name: string;
@@ -43,7 +45,7 @@ export interface Planned {
   arrival?: string | undefined;
   arrivalSocPermille?: number | undefined;
   departureSocPermille?: number | undefined;
-  others?: OtherStop[] | undefined;
+  others?: Other[] | undefined;
   /** The number of via points that come before it. */
   viasBefore?: number | undefined;
   /** Its end and energy limit before any extension. */
@@ -93,7 +95,10 @@ export interface Itinerary {
 
 /** What the driver entered about a stop. The node stores it in the itinerary. */
 export interface Note {
-  /** The arrival that the driver chose for this stop, and the time of that report. */
+  /**
+   * The arrival that the driver chose, and the time of that report. A leg's `arrival` does not say
+   * whether it was reported before the last session, and a moved or unreserved stop has none.
+   */
   late?: { arrival: string; at: string };
   stayUntil?: string;
   /** Whether the driver has canceled a stop that is not reserved, or no longer. */
@@ -299,7 +304,7 @@ function dueMs({ window, planned }: Stop & { planned?: Planned | undefined }): n
 }
 
 /** Returns the chargers that could replace a stop: the node's after a fault, else the plan's. */
-export const replacementsOf = (stop: ShownStop, nowMs: number): (Alternative | OtherStop)[] =>
+export const replacementsOf = (stop: ShownStop, nowMs: number): (Alternative | Other)[] =>
   stop.alternatives
   ?? (stop.planned?.others ?? []).filter((each) => Date.parse(each.window.from) > nowMs);
 
@@ -379,7 +384,7 @@ export function merge(known: Trip | undefined, reply: TripReply): Trip {
     legs: legs.length > 0 ? legs : known?.legs ?? [],
     itinerary,
     within: itinerary?.within ?? known?.within,
-    notes: { ...known?.notes, ...itinerary?.notes },
+    notes: mergeNotes(known?.notes, itinerary?.notes),
     receipts: known?.receipts,
   };
 }
@@ -421,6 +426,17 @@ export function usefulLimits<T extends { energyWh: number }>(
   return fitting.length === 0 && limitWh < batteryWh ? offers.slice(0, 1) : fitting;
 }
 
-/** Whether this device has a note on a stop for which the node has none. */
-export const hasOwnNotes = ({ notes = {}, itinerary }: Trip): boolean =>
-  Object.keys(notes).some((stop) => !itinerary?.notes?.[stop]);
+/** Joins the notes of two devices. As on the node, the latest arrival counts. */
+export function mergeNotes(old: Trip['notes'] = {}, added: Trip['notes'] = {}) {
+  const notes = { ...old };
+  for (const [stop, note] of Object.entries(added)) {
+    const late = old[stop]?.late;
+    const isLater = late && late.arrival >= (note.late?.arrival ?? '');
+    notes[stop] = { ...old[stop], ...note, ...(isLater && { late }) };
+  }
+  return notes;
+}
+
+/** Whether this device has noted something that the node lacks. */
+export const hasOwnNotes = ({ notes, itinerary }: Trip): boolean =>
+  JSON.stringify(mergeNotes(itinerary?.notes, notes)) !== JSON.stringify(itinerary?.notes ?? {});

@@ -10,9 +10,9 @@ import { Limits } from '../limits';
 import { network } from '../network.svelte';
 import { Stored } from '../stored.svelte';
 import {
-  hasOwnNotes, isListed, isLive, journeyOf, journeysOf, merge, numberOf, rootOf, tripOf, withRecord,
-  type Itinerary, type Journey as ShownJourney, type Note, type PublicLeg, type ShownStop, type Trip,
-  type Visits,
+  hasOwnNotes, isListed, isLive, journeyOf, journeysOf, merge, mergeNotes, numberOf, rootOf, tripOf,
+  withRecord, type Itinerary, type Journey as ShownJourney, type Note, type PublicLeg,
+  type ShownStop, type Trip, type Visits,
 } from './model';
 import { siteOf } from './places';
 import { withVisits } from './visits';
@@ -116,11 +116,7 @@ class Trips {
     if (!trip || Object.keys(note).length === 0) {
       return;
     }
-    // As on the node, the latest arrival counts, whichever device reported it.
-    const old = trip.notes?.[origin];
-    const late = old?.late && note.late && old.late.arrival > note.late.arrival
-      && { late: { ...note.late, arrival: old.late.arrival } };
-    const notes = { ...trip.notes, [origin]: { ...old, ...note, ...late } };
+    const notes = mergeNotes(trip.notes, { [origin]: note });
     this.stored.put({ ...trip, notes });
     sendNotes({ ...trip, notes });
   }
