@@ -48,6 +48,7 @@ public sealed class ExportTests(OneCompany company)
         JsonNode row = JsonNode.Parse(transaction.GetRawText())!;
         row["outcome"]!.AsObject().Remove("reasonCode");
         row["outcome"]!.AsObject().Remove("reasons");
+        row["outcome"]!.AsObject().Remove("messages");
         return row;
     }
 

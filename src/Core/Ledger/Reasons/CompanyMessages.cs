@@ -9,35 +9,48 @@ internal static class CompanyMessages
     [
         new(ReasonCode.NotVotedOn,
             "{field}: {kind} não vai a votos",
-            "A {kind} change is not put to a vote. The company that it concerns must submit it."),
+            "A {kind} change is not put to a vote. The company that it concerns must submit it.",
+            "Uma mudança do tipo {kind} não vai a votação. A própria empresa deve enviá-la."),
         new(ReasonCode.KeyWaits,
             "key: outra chave desta empresa espera pela sua vez",
             "An earlier key rotation of this company is still pending. Wait until it has "
-            + "finished, or cancel it with 'tomada keys cancel'."),
+            + "finished, or cancel it with 'tomada keys cancel'.",
+            "Uma troca de chave desta empresa ainda está pendente. Aguarde o fim dela ou cancele-a "
+            + "com 'tomada keys cancel'."),
         new(ReasonCode.LeavesAlready,
             "ela já espera por quem fica",
             "This company has already asked to leave. Wait until the remaining members are "
-            + "ready."),
+            + "ready.",
+            "Esta empresa já pediu para sair. Aguarde até que os demais membros estejam prontos."),
         new(ReasonCode.NoQuorumYet,
             "proposal: nenhum quórum a apoia",
             "The proposal does not have a quorum of votes yet. Wait until more members have "
-            + "voted for it."),
+            + "voted for it.",
+            "A proposta ainda não tem quórum. Aguarde os votos de mais membros."),
         new(ReasonCode.NoMemberAfter,
             "proposal: {company} não é membro depois dela",
             "{company} would not be a member after this change, so it cannot report that it is "
-            + "ready. No action is needed."),
+            + "ready. No action is needed.",
+            "{company} não seria membro após esta mudança e não pode informar que está pronta. "
+            + "Nenhuma ação é necessária."),
         new(ReasonCode.TipNotBefore,
             "tip: não é anterior a este bloco",
             "The readiness report names a block that does not exist yet. Send it again with the "
-            + "latest block."),
+            + "latest block.",
+            "O aviso de prontidão cita um bloco que ainda não existe. Envie-o novamente com o "
+            + "bloco mais recente."),
         new(ReasonCode.TipOfOther,
             "tip: o bloco {height} é {tip}",
             "The readiness report has the wrong hash for block {height}, which is {tip}. Check "
-            + "the node's chain with 'tomada doctor --chain'."),
+            + "the node's chain with 'tomada doctor --chain'.",
+            "O aviso de prontidão tem o hash errado para o bloco {height}, que é {tip}. Verifique "
+            + "a cadeia do nó com 'tomada doctor --chain'."),
         new(ReasonCode.TipTooOld,
             "tip: tem {ageMs} ms; {mostMs} ms são permitidos",
             "The readiness report names a block that is {ageMs} ms old, and the limit is "
-            + "{mostMs} ms. Wait until the node has caught up."),
+            + "{mostMs} ms. Wait until the node has caught up.",
+            "O aviso de prontidão cita um bloco de {ageMs} ms atrás, e o limite é {mostMs} ms. "
+            + "Aguarde o nó se atualizar."),
         new(ReasonCode.NotMember,
             "company: {company} não é membro",
             "{company} is not a member of the network. Check the ID with 'tomada network "
@@ -55,18 +68,25 @@ internal static class CompanyMessages
         new(ReasonCode.MemberWithOtherKey,
             "member: {company} foi membro com outra chave de identidade",
             "{company} was a member before, with a different identity key. Join with that key, "
-            + "or ask the members to vote for new keys ('tomada keys replace')."),
+            + "or ask the members to vote for new keys ('tomada keys replace').",
+            "{company} já foi membro, com outra chave de identidade. Entre com aquela chave ou "
+            + "peça aos membros que votem em novas chaves ('tomada keys replace')."),
         new(ReasonCode.MemberKeyTaken,
             "member: {company} tem a mesma chave de identidade ou TLS",
             "{company} already uses this identity key or TLS key. Create new keys for the "
-            + "joining company with 'tomada init'."),
+            + "joining company with 'tomada init'.",
+            "{company} já usa esta chave de identidade ou de TLS. Crie novas chaves para a empresa "
+            + "que está entrando com 'tomada init'."),
         new(ReasonCode.VotingKeyUsed,
             "member: a sua chave de voto já foi usada",
             "The joining company's voting key has been used in this network before. Create a "
-            + "new voting key and try again."),
+            + "new voting key and try again.",
+            "A chave de votação da nova empresa já foi usada nesta rede. Crie outra e tente "
+            + "novamente."),
         new(ReasonCode.KeyTaken,
             "key: ela é ou foi de alguém neste livro-razão",
-            "The new key is or was in use in this network. Create another key and try again."),
+            "The new key is or was in use in this network. Create another key and try again.",
+            "A nova chave está ou já esteve em uso nesta rede. Crie outra e tente novamente."),
         new(ReasonCode.NoProposal,
             "proposal: nenhuma com este id está aberta",
             "No open proposal has this ID. List the open ones with 'tomada network proposals'.",
@@ -74,7 +94,9 @@ internal static class CompanyMessages
         new(ReasonCode.MemberNotSigned,
             "member: não está assinado pela sua própria chave de identidade",
             "The joining company's record is not signed with its own identity key. Ask the "
-            + "company to join again."),
+            + "company to join again.",
+            "O registro da nova empresa não está assinado com a chave de identidade dela. Peça que "
+            + "ela solicite a entrada novamente."),
         new(ReasonCode.ProposalsExceeded,
             "{own} propostas de {company} e {open} ao todo estão abertas",
             "Too many proposals are open: {own} from {company} and {open} in total. Wait until "
@@ -84,6 +106,8 @@ internal static class CompanyMessages
         new(ReasonCode.KeyNotProven,
             "key: a chave nova não assinou por si",
             "The key rotation is not signed with the new key. Start it again with 'tomada keys "
+            + "rotate'.",
+            "A troca de chave não está assinada com a nova chave. Recomece com 'tomada keys "
             + "rotate'."),
         new(ReasonCode.RulesVersion,
             "version: {asked} não segue {version}",
@@ -94,7 +118,9 @@ internal static class CompanyMessages
         new(ReasonCode.ClockOnlySimulated,
             "clockFactor: só 1 numa rede que não é simulada",
             "Only a simulated network can change the speed of its clock. Set the clock factor "
-            + "to 1."),
+            + "to 1.",
+            "Só uma rede simulada pode mudar a velocidade do relógio. Defina o fator do relógio "
+            + "como 1."),
         new(ReasonCode.EditionSkipped,
             "edition: {asked} não segue {edition}",
             "The network cannot move from edition {edition} to edition {asked}. Raise it one "
@@ -108,40 +134,56 @@ internal static class CompanyMessages
         new(ReasonCode.VotesInHarmony,
             "evidence: os votos não se contradizem",
             "The two votes do not conflict, so they prove no fault. Submit two conflicting "
-            + "votes of one member."),
+            + "votes of one member.",
+            "Os dois votos não se contradizem e não provam nenhuma irregularidade. Envie dois "
+            + "votos conflitantes de um mesmo membro."),
         new(ReasonCode.GuiltKnown,
             "evidence: {guilt} já está no livro-razão",
-            "This proof is already on the ledger: {guilt}. No action is needed."),
+            "This proof is already on the ledger: {guilt}. No action is needed.",
+            "Esta prova já está no livro-razão: {guilt}. Nenhuma ação é necessária."),
         new(ReasonCode.GuiltsExceeded,
             "evidence: já há provas bastantes contra {company} no livro-razão",
             "The ledger already holds the maximum number of proofs against {company}. Vote to "
-            + "suspend or remove the member instead."),
+            + "suspend or remove the member instead.",
+            "O livro-razão já tem o número máximo de provas contra {company}. Vote pela suspensão "
+            + "ou remoção do membro."),
         new(ReasonCode.NoVotingKeyThen,
             "evidence: {company} não tinha chave de voto nessa altura",
             "{company} had no voting key at the height of these votes. Check the company and "
-            + "the height in the evidence."),
+            + "the height in the evidence.",
+            "{company} não tinha chave de votação no bloco desses votos. Confira a empresa e o "
+            + "bloco na prova."),
         new(ReasonCode.NeverItsKey,
             "identityKey: {company} nunca teve esta chave",
             "{company} has never used this identity key. Check the company and the key in the "
-            + "evidence."),
+            + "evidence.",
+            "{company} nunca usou esta chave de identidade. Confira a empresa e a chave na prova."),
         new(ReasonCode.VotesOfOtherNetwork,
             "evidence: os votos são de outra rede",
-            "The votes belong to another network. Submit the evidence there."),
+            "The votes belong to another network. Submit the evidence there.",
+            "Os votos pertencem a outra rede. Envie a prova para ela."),
         new(ReasonCode.HeadsOfOtherNetwork,
             "evidence: as cabeças são de outra rede",
-            "The checkpoints belong to another network. Submit the evidence there."),
+            "The checkpoints belong to another network. Submit the evidence there.",
+            "Os checkpoints pertencem a outra rede. Envie a prova para ela."),
         new(ReasonCode.HeadsInHarmony,
             "evidence: as cabeças não se contradizem",
             "The two checkpoints do not conflict, so they prove no fault. Submit two "
-            + "conflicting checkpoints of one member."),
+            + "conflicting checkpoints of one member.",
+            "Os dois checkpoints não se contradizem e não provam nenhuma irregularidade. Envie "
+            + "dois checkpoints conflitantes de um mesmo membro."),
         new(ReasonCode.FirstNotSigned,
             "evidence: a primeira não está assinada por esta chave",
             "The first message in the evidence is not signed with the accused member's key. "
-            + "Submit it exactly as it was received."),
+            + "Submit it exactly as it was received.",
+            "A primeira mensagem da prova não está assinada com a chave do membro acusado. Envie-a "
+            + "exatamente como foi recebida."),
         new(ReasonCode.SecondNotSigned,
             "evidence: a segunda não está assinada por esta chave",
             "The second message in the evidence is not signed with the accused member's key. "
-            + "Submit it exactly as it was received."),
+            + "Submit it exactly as it was received.",
+            "A segunda mensagem da prova não está assinada com a chave do membro acusado. Envie-a "
+            + "exatamente como foi recebida."),
     ];
 
     private static readonly ReasonTexts[] s_stations =
@@ -164,11 +206,15 @@ internal static class CompanyMessages
         new(ReasonCode.ZonesOfOtherVersion,
             "timeZones: é permitida a versão {version}",
             "The tariff names a version of the time zone data that this network does not use. "
-            + "Set timeZones to {version}."),
+            + "Set timeZones to {version}.",
+            "A tarifa cita uma versão dos fusos horários que esta rede não usa. Defina timeZones "
+            + "como {version}."),
         new(ReasonCode.NeedsCurrent,
             "restrictions: as leituras de uma estação não dizem a corrente",
             "The tariff depends on the charging current, which meter readings do not include. "
-            + "Remove min_current and max_current, or restrict by power instead."),
+            + "Remove min_current and max_current, or restrict by power instead.",
+            "A tarifa depende da corrente de recarga, que as medições não incluem. Remova "
+            + "min_current e max_current ou restrinja pela potência."),
         new(ReasonCode.OfferOutOfRange,
             "validUntil: {until} não está nos 30 dias depois de {now}",
             "The availability cannot end at {until}. Choose a time within 30 days after {now}.",
@@ -195,7 +241,10 @@ internal static class CompanyMessages
             "hours: o minuto {from} a {until} de {day} termina antes de começar; "
             + "pela meia-noite são dois dias",
             "The opening hours for {day} run from minute {from} to minute {until}, so they do "
-            + "not end after they start. Split hours that cross midnight into two days."),
+            + "not end after they start. Split hours that cross midnight into two days.",
+            "O horário de funcionamento de {day} vai do minuto {from} ao minuto {until} e não "
+            + "termina depois de começar. Divida em dois dias os horários que passam da "
+            + "meia-noite."),
         new(ReasonCode.TariffInUse,
             "tariff: {tariff} é o preço em {count} EVSEs",
             "The tariff {tariff} is still in use (EVSEs: {count}). Give those EVSEs another "
@@ -226,7 +275,9 @@ internal static class CompanyMessages
         new(ReasonCode.CdrInOtherState,
             "session: o seu CDR está {state}, não {needed}",
             "The CDR is {state}, and this step needs a CDR that is {needed}. Check it with "
-            + "'tomada company cdrs'."),
+            + "'tomada company cdrs'.",
+            "A situação do CDR é '{state}', e esta etapa exige '{needed}'. Confira com 'tomada "
+            + "company cdrs'."),
         new(ReasonCode.OnlyMembersClose,
             "só um membro fecha um período",
             "Only a current member can close a settlement period. Ask a member to close it.",
@@ -238,7 +289,9 @@ internal static class CompanyMessages
         new(ReasonCode.LastPeriod,
             "period: nenhum outro pode vir depois dele",
             "This is the last period number that the ledger supports, so the period cannot be "
-            + "closed."),
+            + "closed.",
+            "Este é o último número de período que o livro-razão aceita, e o período não pode ser "
+            + "fechado."),
         new(ReasonCode.PeriodTooSoon,
             "period: {period} pode ser fechado a partir de {from}; muitos foram fechados antes",
             "Period {period} cannot be closed before {from}, because too many periods were "
@@ -249,7 +302,9 @@ internal static class CompanyMessages
             "referenceHash: o devedor informou {reference}…",
             "The reference hash differs from the one that the debtor reported, which starts "
             + "with {reference}. Confirm with 'tomada company confirm-payment REFERENCE', which "
-            + "uses the reported hash."),
+            + "uses the reported hash.",
+            "O hash da referência difere do informado pela devedora, que começa com {reference}. "
+            + "Confirme com 'tomada company confirm-payment REFERENCE', que usa o hash informado."),
         new(ReasonCode.PeriodUnknown,
             "period: {period} não está no livro-razão",
             "Period {period} has not started, or was settled too long ago. Check the number "
@@ -258,7 +313,9 @@ internal static class CompanyMessages
         new(ReasonCode.PaymentUnknown,
             "number: o período {period} tem {count} pagamentos",
             "Period {period} has no payment with this number (payments: {count}). List the open "
-            + "payments with 'tomada company money'."),
+            + "payments with 'tomada company money'.",
+            "O período {period} não tem um pagamento com este número (pagamentos: {count}). Liste "
+            + "os pagamentos em aberto com 'tomada company money'."),
         new(ReasonCode.PaymentOfOther,
             "number: essa palavra é de {company}",
             "Only {company} can take this step for this payment. The debtor reports a payment "
@@ -287,7 +344,10 @@ internal static class CompanyMessages
             + "demais",
             "{company} owes {creditor} {owed}, including reservations. Another {asked} would "
             + "exceed the credit limit of {limit} that {creditor} has set. Settle the debt, or "
-            + "choose another operator's EVSE."),
+            + "choose another operator's EVSE.",
+            "{company} deve {owed} a {creditor}, incluindo reservas. Mais {asked} ultrapassariam o "
+            + "limite de crédito de {limit} definido por {creditor}. Quite a dívida ou escolha um "
+            + "ponto de outra operadora."),
         new(ReasonCode.NothingToDispute,
             "session: ninguém deve nada por ela",
             "No company owes another anything under this ID, so there is nothing to dispute. "
@@ -345,7 +405,9 @@ internal static class CompanyMessages
         new(ReasonCode.PaymentsLate,
             "{company} tem pagamentos em atraso: {count}",
             "{company} has overdue payments ({count}). Its drivers can reserve at other "
-            + "companies again after it has paid and reported them."),
+            + "companies again after it has paid and reported them.",
+            "{company} tem pagamentos vencidos ({count}). Seus motoristas voltam a reservar em "
+            + "outras empresas quando ela fizer e informar esses pagamentos."),
         new(ReasonCode.PeriodStillNetted,
             "period: {period} ainda está sendo compensado; tente de novo em breve",
             "Period {period} is still being netted. Try again in a moment.",
@@ -372,7 +434,9 @@ internal static class CompanyMessages
         new(ReasonCode.AmountTooLarge,
             "priceCap: mais {asked} excedem o que o registro comporta para {company}",
             "Another {asked} would exceed the largest amount that the ledger can record for "
-            + "{company}. Lower the price cap, or settle open debts first."),
+            + "{company}. Lower the price cap, or settle open debts first.",
+            "Mais {asked} ultrapassariam o maior valor que o livro-razão pode registrar para "
+            + "{company}. Reduza o custo máximo ou quite as dívidas em aberto."),
         new(ReasonCode.NoPaymentReport,
             "number: o pagamento {number} do período {period} não tem aviso a retirar",
             "Payment {number} of period {period} has no report to withdraw. Check the open "

@@ -11,6 +11,30 @@ namespace Tomada.Ledger;
 /// </summary>
 public static partial class ReasonMessages
 {
+    /// <summary>The Portuguese for states whose name is their English word.</summary>
+    private static readonly FrozenDictionary<string, string> s_states =
+        new Dictionary<string, string>
+        {
+            ["Held"] = "aguardando confirmação",
+            ["Waiting"] = "em espera",
+            ["Accepted"] = "aceito",
+            ["Charging"] = "em recarga",
+            ["Refused"] = "recusada",
+            ["Expired"] = "expirada",
+            ["Released"] = "liberada",
+            ["Completed"] = "concluída",
+            ["Fulfilled"] = "concluída",
+            ["Partial"] = "concluída em parte",
+            ["Unused"] = "não usada",
+            ["Broken"] = "não cumprida",
+            ["Canceled"] = "cancelada",
+            ["Replaced"] = "substituída",
+            ["Issued"] = "emitido",
+            ["Acknowledged"] = "recebido",
+            ["Disputed"] = "em contestação",
+            ["Settled"] = "liquidado",
+        }.ToFrozenDictionary();
+
     internal static FrozenDictionary<ReasonCode, ReasonTexts> Texts { get; } =
         CompanyMessages.All.Concat(TripMessages.All).Concat(VoucherReasons.All)
             .Concat(KeyReasons.All).Concat(BackendReasons.All).Concat(SafeguardReasons.All)
@@ -38,15 +62,10 @@ public static partial class ReasonMessages
     private static string Of(Reason reason, Language t)
     {
         ReasonTexts texts = Texts[reason.Code];
-        if (t == Language.Portuguese && texts.PortugueseMessage is null)
-        {
-            return $"A rede recusou a operação: {ReasonSentences.Portuguese(reason)}.";
-        }
-
         IEnumerable<ReasonValue> values =
             reason.Named.Select(each => Readable(reason.Code, each.Key, each.Value, t));
         return (reason with { Values = [.. values] })
-            .Fill(t[texts.Message, texts.PortugueseMessage!]);
+            .Fill(t[texts.Message, texts.PortugueseMessage]);
     }
 
     /// <summary>
@@ -87,8 +106,9 @@ public static partial class ReasonMessages
             nameof(DisputeState.Withdrawn) => t["withdrawn", "retirada"],
             nameof(DisputeState.Upheld) => t["upheld", "cobrança mantida"],
             nameof(DisputeState.Credited) => t["credited", "cobrança estornada"],
-            nameof(PeriodState.CutOff) => "being netted",
-            nameof(LegGivenUp) => "canceled late",
+            nameof(PeriodState.CutOff) => t["being netted", "em compensação"],
+            nameof(LegGivenUp) => t["canceled late", "cancelada com atraso"],
+            { } other when t == Language.Portuguese => s_states.GetValueOrDefault(other, other),
             var other => WordStart().Replace(other!, " $0").ToLowerInvariant(),
         };
     }

@@ -120,8 +120,10 @@ public sealed record TransactionAnswer(
 /// <param name="Reason">The English text of the rejection, as stored in the block.</param>
 /// <param name="ReasonCode">The rule that rejected the transaction.</param>
 /// <param name="Reasons">The text of the rejection in each language.</param>
+/// <param name="Messages">What failed and what to do, for people. The wording can change.</param>
 public sealed record OutcomeAnswer(
-    OutcomeCode Code, string? Reason, ReasonCode? ReasonCode, SentencesAnswer? Reasons);
+    OutcomeCode Code, string? Reason, ReasonCode? ReasonCode, SentencesAnswer? Reasons,
+    SentencesAnswer? Messages = null);
 
 /// <summary>The same sentence in each language.</summary>
 /// <param name="En">English.</param>

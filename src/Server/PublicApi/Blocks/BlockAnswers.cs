@@ -2,6 +2,7 @@ using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.PublicApi.Privacy;
 using Tomada.Node.Storage.History;
+using Tomada.Primitives;
 using Tomada.Replication;
 
 namespace Tomada.Node.PublicApi.Blocks;
@@ -59,7 +60,7 @@ internal static class BlockAnswers
             content.Lane,
             content.Number,
             content.ValidUntil,
-            withheld is null ? outcome : outcome with { Reason = null, Reasons = null },
+            withheld is null ? outcome : new(outcome.Code, null, outcome.ReasonCode, null),
             block.Seal.Time,
             withheld is null ? LedgerRecord.Of(content.Body) : BodyRecord.Empty,
             withheld is null ? Effects(((TransactionEntry)entry.Entry).Effects) : [],
@@ -80,7 +81,8 @@ internal static class BlockAnswers
                 outcome.Code,
                 outcome.Detail,
                 reason.Code,
-                new(ReasonSentences.English(reason), ReasonSentences.Portuguese(reason)));
+                new(ReasonSentences.English(reason), ReasonSentences.Portuguese(reason)),
+                new(ReasonMessages.Of(outcome), ReasonMessages.Of(outcome, Language.Portuguese)));
 
     private static EntryAnswer Entry(BlockView block, EntryView entry, Visitor? visitor) =>
         entry.Entry switch

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http;
 using Tomada.Ledger;
 using Tomada.Node.Common;
@@ -7,7 +6,7 @@ using Tomada.Primitives;
 namespace Tomada.Api.Tests.Control;
 
 /// <summary>The control API rejects requests in the client's language.</summary>
-public sealed partial class RejectionLanguageTests
+public sealed class RejectionLanguageTests
 {
     [Theory]
     [InlineData("pt-BR", true)]
@@ -25,13 +24,6 @@ public sealed partial class RejectionLanguageTests
     }
 
     [Fact]
-    public void A_translation_uses_only_the_values_of_its_reason() => Assert.Empty(
-        from texts in ReasonMessages.Texts.Values
-        from Match name in Placeholder().Matches(texts.PortugueseMessage ?? "")
-        where !texts.Message.Contains(name.Value, StringComparison.Ordinal)
-        select $"{texts.Code} {name.Value}");
-
-    [Fact]
     public void Amounts_and_states_are_translated()
     {
         Assert.StartsWith(
@@ -46,7 +38,4 @@ public sealed partial class RejectionLanguageTests
                 Outcome.Refused(ReasonCode.DisputeHasEnded, "Upheld"), Language.Portuguese),
             StringComparison.Ordinal);
     }
-
-    [GeneratedRegex(@"\{\w+\}")]
-    private static partial Regex Placeholder();
 }

@@ -51,6 +51,27 @@ public class ReasonTests
         });
 
     [Fact]
+    public void Every_display_message_is_translated_with_its_own_values() => Assert.All(
+        ReasonMessages.Texts.Values, texts =>
+        {
+            Assert.EndsWith(".", texts.PortugueseMessage, StringComparison.Ordinal);
+            Assert.Empty(Reason.Names(texts.PortugueseMessage).Except(Reason.Names(texts.Message)));
+        });
+
+    [Fact]
+    public void Every_state_that_a_rejection_names_is_translated() => Assert.All(
+        [
+            .. Enum.GetNames<TripState>(), .. Enum.GetNames<LegState>(),
+            .. Enum.GetNames<CdrState>(), .. Enum.GetNames<PaymentState>(),
+            .. Enum.GetNames<DisputeState>(),
+        ],
+        (string state) => Assert.DoesNotContain(
+            $"'{state}'",
+            ReasonMessages.Of(
+                Outcome.Refused(ReasonCode.ReplacedNotConfirmed, state), Language.Portuguese),
+            StringComparison.OrdinalIgnoreCase));
+
+    [Fact]
     public void A_rejection_of_edition_1_has_the_same_display_message() => Assert.All(
         FirstEdition.Forms.Keys, code =>
         {
