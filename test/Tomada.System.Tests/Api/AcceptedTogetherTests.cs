@@ -41,6 +41,36 @@ public sealed class AcceptedTogetherTests
     }
 
     [Fact]
+    public async Task A_leg_lists_what_extended_broke_or_canceled_it()
+    {
+        await using OneCompany company = new();
+        await company.InitializeAsync();
+        ProposeTrip[] wishes =
+            [.. Enumerable.Range(1, 3).Select(i => company.Trip(company.OnGrid(24 * i)))];
+        TripId two = await AskAsync(
+            company, wishes[0] with { Legs = [.. wishes[0].Legs, .. wishes[1].Legs] });
+        TripId held = await AskAsync(company, wishes[2]);
+        await company.ApplyAsync(new AcceptLegs([new(two, 1), new(two, 2)]));
+        LegRequest first = wishes[0].Legs[0];
+
+        List<string> ids = [];
+        foreach (Body change in (Body[])
+        [
+            new CancelTrip(held),
+            new ExtendLeg(new(two, 1), first.Window.Until, first.EnergyWh + 1_000, first.PriceCap),
+            new BreakLeg(
+                new(new(two, 1), first.Evse, BreakReason.Faulted, company.Desk.State.Time), null),
+            new CancelTrip(two),
+        ])
+        {
+            ids.Add($"{(await company.ApplyAsync(change)).Id}");
+        }
+
+        Assert.Equal(ids[..1], await AnswersAsync(company, held, "changes"));
+        Assert.Equal(ids[1..], await AnswersAsync(company, two, "changes"));
+    }
+
+    [Fact]
     public async Task Steps_are_the_same_and_in_order_whichever_blocks_were_only_read_again()
     {
         await using OneCompany company = new();
@@ -75,13 +105,14 @@ public sealed class AcceptedTogetherTests
     private static async Task<TripId> AskAsync(OneCompany company, ProposeTrip trip) =>
         new((await company.ApplyAsync(trip)).Id.Digest);
 
-    private static async Task<string[]> AnswersAsync(OneCompany company, TripId trip)
+    private static async Task<string[]> AnswersAsync(
+        OneCompany company, TripId trip, string field = "transactions")
     {
         JsonElement page = await company.Client.ReadAsync($"/v1/trips/{trip}");
         return
         [
             .. page.GetProperty("legs").EnumerateArray()
-                .SelectMany(leg => leg.GetProperty("transactions").EnumerateArray())
+                .SelectMany(leg => leg.GetProperty(field).EnumerateArray())
                 .Select(each => each.ToString()),
         ];
     }

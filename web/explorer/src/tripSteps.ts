@@ -4,13 +4,13 @@ import { Limits } from './limits';
 
 interface Stops {
   id: string;
-  legs: readonly Pick<Leg, 'transactions'>[];
+  legs: readonly Pick<Leg, 'transactions' | 'changes'>[];
 }
 
 /** Lists each id once. A long stop keeps only both ends, because its middle is meter readings. */
 export function stepIds({ id, legs }: Stops, perEnd = Infinity): string[] {
-  const ids = legs.flatMap(({ transactions }) =>
-    transactions.filter((_, i) => i < perEnd || i >= transactions.length - perEnd));
+  const ids = legs.flatMap(({ transactions, changes }) => transactions
+    .filter((_, i) => i < perEnd || i >= transactions.length - perEnd).concat(changes));
   return [...new Set([id, ...ids])];
 }
 

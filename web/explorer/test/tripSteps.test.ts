@@ -2,9 +2,12 @@ import { expect, test, vi } from 'vitest';
 import { readSteps, stepIds } from '../src/tripSteps';
 
 test('a trip lists each step once, and can omit the middle of a long stop', () => {
-  const legs = [{ transactions: ['1', '2', '4', '5', '6', '7'] }, { transactions: ['1', '3'] }];
-  expect(stepIds({ id: '1', legs }).join('')).toBe('1245673');
-  expect(stepIds({ id: '1', legs }, 2).join('')).toBe('12673');
+  const legs = [
+    { transactions: ['1', '2', '4', '5', '6', '7'], changes: [] },
+    { transactions: ['1', '3'], changes: ['8'] },
+  ];
+  expect(stepIds({ id: '1', legs }).join('')).toBe('12456738');
+  expect(stepIds({ id: '1', legs }, 2).join('')).toBe('126738');
   expect(stepIds({ id: '1', legs: [] })).toEqual(['1']);
 });
 

@@ -44,6 +44,8 @@ public sealed record TripAnswer(
 /// canceled late. Edition 1 does not record it.</param>
 /// <param name="MovedFrom">The EVSE that was reserved first, if the CPO moved the leg.</param>
 /// <param name="Fee">The no-show fee or the penalty, if the leg has one with an amount.</param>
+/// <param name="Changes">The transactions that canceled, extended or broke this leg since the node
+/// was upgraded to 1.5.0, in log order. They are not in `transactions`.</param>
 public sealed record LegAnswer(
     int Number,
     EvseId Evse,
@@ -59,7 +61,8 @@ public sealed record LegAnswer(
     LegCdrAnswer? Cdr = null,
     TripId? ReplacedBy = null,
     EvseId? MovedFrom = null,
-    LegFeeAnswer? Fee = null);
+    LegFeeAnswer? Fee = null,
+    IEnumerable<TransactionId>? Changes = null);
 
 /// <summary>The charge for a reservation that was not used or not honored.</summary>
 /// <param name="Kind">`NO_SHOW`, which the eMSP owes, or `PENALTY`, which the CPO owes.</param>

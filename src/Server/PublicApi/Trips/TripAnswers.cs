@@ -174,6 +174,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
             Cdr = cdr is null ? null : Short(whole, cdr, steps),
             ReplacedBy = leg.ReplacedBy,
             MovedFrom = leg.MovedFrom,
+            Changes = steps.Of(leg.Number, areChanges: true),
             Fee = fee is null
                 ? null
                 : new(

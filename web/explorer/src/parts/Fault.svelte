@@ -1,5 +1,5 @@
 <script lang="ts">
-  // Why an operator could not honor a stop. A trip's steps do not list that transaction.
+  // Why an operator could not honor a stop.
   import type { Leg } from '../api';
   import { keys } from '../lists';
   import { load } from '../load.svelte';

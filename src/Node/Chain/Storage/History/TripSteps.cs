@@ -20,6 +20,9 @@ internal enum StepKind
     /// <summary>The end of a session, which made its CDR.</summary>
     Ends = 3,
 
+    /// <summary>A cancellation, an extension or a break.</summary>
+    Changes = 4,
+
     /// <summary>The owner's no; the reason's number is added.</summary>
     Refuses = 100,
 }
@@ -39,11 +42,18 @@ internal readonly record struct TripStep(long Index, int Leg, StepKind Kind, Tra
         IEnumerable<(LegId Leg, StepKind Kind)> found = transaction.Content.Body switch
         {
             AcceptLegs many => many.Accepted(effects).Select(leg => OfAccepted(leg, effects)),
+            CancelTrip cancel => LegsOf(cancel, effects).Select(leg => (leg, StepKind.Changes)),
             Body body => Of(body, effects) is { } one ? [one] : [],
         };
         return found.Select(each => (
             each.Leg.Trip, new TripStep(entry.Index, each.Leg.Number, each.Kind, transaction.Id)));
     }
+
+    /// <summary>The effects name no leg if the trip was not confirmed yet.</summary>
+    private static IEnumerable<LegId> LegsOf(CancelTrip cancel, ImmutableArray<Effect> effects) =>
+        effects.OfType<LegEnded>().Select(each => each.Leg)
+            .Union(effects.OfType<LegGivenUp>().Select(each => each.Leg))
+            .Where(leg => leg.Trip == cancel.Trip).DefaultIfEmpty(new(cancel.Trip, 1));
 
     private static (LegId Leg, StepKind Kind) OfAccepted(
         LegId leg, ImmutableArray<Effect> effects) =>
@@ -57,6 +67,8 @@ internal readonly record struct TripStep(long Index, int Leg, StepKind Kind, Tra
             AnswerLeg answer => OfAccepted(answer.Leg, effects),
             StartSession start => (start.Start.Session.Leg, StepKind.Starts),
             EndSession end => (end.End.Session.Leg, StepKind.Ends),
+            BreakLeg broken => (broken.Break.Leg, StepKind.Changes),
+            ExtendLeg extended => (extended.Leg, StepKind.Changes),
             MoveLeg move => (move.Leg, StepKind.Other),
             UseLeg use => (use.Leg, StepKind.Starts),
             ReportLeg report => (report.Session.Leg, StepKind.Ends),
@@ -85,9 +97,10 @@ internal sealed record TripSteps(ImmutableArray<TripStep> All)
             $"leg {no.Leg}: {NameOf((RefusalReason)(no.Kind - StepKind.Refuses))}")
         : null;
 
-    /// <summary>The transactions that concerned a leg.</summary>
-    public IEnumerable<TransactionId> Of(int leg) =>
-        All.Where(each => each.Leg == leg).Select(each => each.Id);
+    /// <summary>The changes of a leg, or the other transactions that concerned it.</summary>
+    public IEnumerable<TransactionId> Of(int leg, bool areChanges = false) => All
+        .Where(each => each.Leg == leg && (each.Kind == StepKind.Changes) == areChanges)
+        .Select(each => each.Id);
 
     /// <summary>The newest transaction of a kind; null when there is none, as when the rules ended
     /// a session.</summary>
