@@ -57,6 +57,31 @@ test('the first block leads to the genesis, which every founder signed', async (
   await page.getByRole('link', { name: 'Genesis block' }).click();
   await expect(page.getByRole('list', { name: 'Founders' }).getByRole('listitem'))
     .toHaveText(companies.map(({ name }) => new RegExp(`${name}\\s*Signature\\s*[\\w+/]{64}`)));
+  await expect(page.getByRole('main')).toContainText('does not verify this page or its signatures');
+  await page.getByText('Initial rules').click();
+  await expect(page.getByRole('term').filter({ hasText: 'Clock speed' })).toBeVisible();
+});
+
+test('an address without # opens its page, and a search names what it cannot find', async ({
+  page, companies: [{ address }],
+}) => {
+  await page.goto(`${address}/blocks/1`);
+  await expect(page.getByRole('heading', { name: 'Block 1' })).toBeVisible();
+  await page.goto(`${address}/nowhere.html`);
+  await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();
+  await page.getByRole('searchbox').first().fill('abcdef012345');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('Search for an older block by its number or date.')).toBeVisible();
+});
+
+test('a rejection is explained in the reader’s language', async ({ page, companies, request }) => {
+  const [company] = companies;
+  const body = { trip: '0'.repeat(64) };
+  await ask(company, '/transactions', { kind: 'CancelTrip', body }).catch(() => null);
+  const id = await newest(request, company.address, 'transactions?kind=CancelTrip&outcome=REFUSED');
+  await page.goto(`${company.address}/?lang=pt#/transactions/${id}`);
+  // The ledger's own sentence is a fragment in lower case.
+  await expect(page.locator('dt:text-is("Motivo") + dd')).toHaveText(/^[A-Z].+ viagem.+\.$/);
 });
 
 test('an invalid address is explained in the reader’s language', async ({ page, companies, complaints }) => {
@@ -271,6 +296,7 @@ test('the front page shows charging, and a hidden tab closes its stream', async 
   await page.getByRole('table', { name: 'Recent charging sessions' })
     .getByRole('link').first().click();
   await isProven(page);
+  await expect(page.getByText('Your browser verified this CDR and its tariff')).toBeVisible();
   await glance(page, 'a CDR');
 });
 

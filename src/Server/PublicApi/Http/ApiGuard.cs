@@ -37,7 +37,13 @@ internal sealed class ApiGuard(NodeMetrics metrics, AddressRate rate, TimeProvid
         }
 
         await next(context);
-        if (response.StatusCode >= StatusCodes.Status400BadRequest && !response.HasStarted
+        if (response is { StatusCode: StatusCodes.Status404NotFound, HasStarted: false }
+            && IsTypedAddress(context.Request))
+        {
+            // The explorer opens the page of that name, or explains that there is none.
+            response.Redirect($"/#{context.Request.Path}");
+        }
+        else if (response.StatusCode >= StatusCodes.Status400BadRequest && !response.HasStarted
             && response.ContentType is null)
         {
             ProblemException problem = response.StatusCode == StatusCodes.Status405MethodNotAllowed
@@ -48,6 +54,10 @@ internal sealed class ApiGuard(NodeMetrics metrics, AddressRate rate, TimeProvid
             await problem.WriteAsync(context, metrics);
         }
     }
+
+    private static bool IsTypedAddress(HttpRequest request) =>
+        request.Path != "/" && !request.Path.StartsWithSegments("/v1")
+        && $"{request.Headers.Accept}".Contains("application/xhtml+xml", StringComparison.Ordinal);
 
     private ApiProblemException? Refuse(HttpContext context)
     {

@@ -106,6 +106,10 @@ export const t = texts({
     'A block or settlement number, such as “12”',
     'Número de bloco ou de liquidação, como “12”',
   ],
+  'search.tryHash': [
+    'The hash of one of the last {n} blocks. Search for an older block by its number or date.',
+    'Hash de um dos últimos {n} blocos. Busque um bloco mais antigo pelo número ou pela data.',
+  ],
   'search.tryDate': [
     'A date or time, such as “23 Nov 2026” or “23 Nov, 14:00”',
     'Data ou horário, como “23/11/2026” ou “23/11, 14:00”',
@@ -115,10 +119,8 @@ export const t = texts({
     'Referência de pagamento, como “TOMADA-1a2b3c4d-3-1”',
   ],
   'search.tryId': [
-    'The ID of a trip, CDR or transaction. For recent ones, and for the hash of a recent block, '
-      + 'the first 6 characters are enough.',
-    'ID de viagem, CDR ou transação. Para os recentes, e para o hash de um bloco recente, '
-      + 'bastam os 6 primeiros caracteres.',
+    'The ID of a trip, CDR or transaction. For recent ones, the first 6 characters are enough.',
+    'ID de viagem, CDR ou transação. Para os recentes, bastam os 6 primeiros caracteres.',
   ],
   'search.block': ['Block', 'Bloco'],
   'search.firstBlock': ['First block', 'Primeiro bloco'],

@@ -4,9 +4,11 @@ import { texts } from '../../../shared/texts';
 export const t = texts({
   lead: [
     'This record created the network, and is signed by {n|its only founder|all # founders}. Its '
-      + 'hash is the network’s ID. The command “tomada audit” verifies the signatures.',
+      + 'hash is the network’s ID. Your browser does not verify this page or its signatures. The '
+      + 'command “tomada audit” does.',
     'Este registro criou a rede e é assinado {n|pela única fundadora|pelas # fundadoras}. Seu '
-      + 'hash é o ID da rede. O comando “tomada audit” verifica as assinaturas.',
+      + 'hash é o ID da rede. Seu navegador não verifica esta página nem as assinaturas. O '
+      + 'comando “tomada audit” faz isso.',
   ],
   name: ['Network', 'Rede'],
   created: ['Created', 'Criada em'],

@@ -7,8 +7,8 @@
   import { load } from '../load.svelte';
   import Company from '../parts/Company.svelte';
   import Hash from '../parts/Hash.svelte';
-  import JsonTree from '../parts/JsonTree.svelte';
   import Result from '../parts/Result.svelte';
+  import Rules from '../parts/Rules.svelte';
   import Time from '../parts/Time.svelte';
   import { api, live, t as main } from '../world';
 
@@ -46,7 +46,7 @@
     </ul>
     <details class="card">
       <summary>{$t('rules')}</summary>
-      <JsonTree value={draft.rules} />
+      <Rules rules={draft.rules as object} />
     </details>
   {/snippet}
 </Result>

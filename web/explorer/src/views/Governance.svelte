@@ -1,6 +1,6 @@
 <script lang="ts">
   import { visible } from '../../../shared/format';
-  import { changesOf, ruleName, ruleValue } from '../../../shared/rules';
+  import { changesOf } from '../../../shared/rules';
   import type { Proposal } from '../api';
   import { askedFor, governanceClaim, readGovernance } from '../governance';
   import { t } from '../i18n/governance.texts';
@@ -11,6 +11,7 @@
   import Company from '../parts/Company.svelte';
   import Proven from '../parts/Proven.svelte';
   import Result from '../parts/Result.svelte';
+  import Rules from '../parts/Rules.svelte';
   import Time from '../parts/Time.svelte';
   import { link } from '../../../shared/router';
   import { sentenceOf } from '../sentences/sentence';
@@ -28,7 +29,7 @@
     ...notBefore === null
       ? { kind: 'ProposeMember', body: { change } }
       : { kind: 'RotateKey', body: (change as { body: unknown }).body },
-    outcome: { code: 'APPLIED', reason: null, reasons: null },
+    outcome: { code: 'APPLIED', reason: null, messages: null },
   }, $reader));
 
   function reasonOf({ change }: Proposal): string | null {
@@ -134,14 +135,7 @@
     </section>
     <section class="card" aria-labelledby="rules">
       <h2 id="rules">{$t('governance.rules', { version: String(shown.rules.version ?? '—') })}</h2>
-      <dl class="facts">
-        {#each Object.entries(shown.rules) as [name, value] (name)}
-          {#if name !== 'version' && value !== undefined}
-            <dt>{visible(ruleName(name, $language))}</dt>
-            <dd>{ruleValue(name, value, $language)}</dd>
-          {/if}
-        {/each}
-      </dl>
+      <Rules rules={shown.rules} />
     </section>
   {/snippet}
 </Result>

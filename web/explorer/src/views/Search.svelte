@@ -2,6 +2,7 @@
   import { get } from 'svelte/store';
   import { zone } from '../../../shared/reader';
   import { visible } from '../../../shared/format';
+  import { Limits } from '../limits';
   import { load } from '../load.svelte';
   import Result from '../parts/Result.svelte';
   import SearchField from '../parts/SearchField.svelte';
@@ -55,6 +56,7 @@
             <li>{$t('search.tryDate')}</li>
             <li>{$t('search.tryReference')}</li>
             <li>{$t('search.tryId')}</li>
+            <li>{$t('search.tryHash', { n: Limits.searchPagesMax * Limits.listPageSize })}</li>
           </ul>
         </div>
       {/if}
