@@ -9,7 +9,7 @@ import {
 import { ApiError, type Read } from './reading';
 import {
   readAnyRow, readBlock, readBlockSummary, readCdr, readCdrRow, readCompany,
-  readConsensus, readEvidence, readLocationPage, readNetwork, readPage, readPinnedPrices,
+  readConsensus, readEvidence, readLocationPage, readNetwork, readPage, readPinnedTariff,
   readProposal, readSettlement, readSettlementItem, readSiteRow, readStatistics, readTariff,
   readTransaction, readTrip, readWaiting,
 } from './records';
@@ -117,8 +117,8 @@ export class Api {
     return this.get(stateRow('location', site), readSiteRow, signal);
   }
 
-  pinnedPrices(hash: string, signal?: AbortSignal) {
-    return this.get(stateRow('tariff-content', hash), readPinnedPrices, signal);
+  pinnedTariff(table: string, hash: string, signal?: AbortSignal) {
+    return this.get(stateRow(table, hash), readPinnedTariff, signal);
   }
 
   async cdr(id: string, signal?: AbortSignal) {

@@ -13,10 +13,10 @@ const money = part<Contract['Money']>()({ amount: integer, currency: text });
 const window = part<Contract['Window']>()({ from: text, until: text });
 const effect = part<Contract['LedgerEffect']>()({ kind: text, body: any });
 
-/** The reason in the reader's language; a node of the first release has only `reason`. */
+/** An older node has only `reason`, the ledger's own sentence. */
 const outcome = part<Contract['Outcome']>()({
   code: text, reason: maybe(text),
-  reasons: maybe(part<Contract['Sentences']>()({ en: text, pt: text })),
+  messages: maybe(part<Contract['Sentences']>()({ en: text, pt: text })),
 });
 
 /** Stands in for the details of a recent trip, which a reader without a token does not get. */
@@ -76,7 +76,7 @@ const cdrLine = part<Contract['LedgerCdrLine']>()({
 
 const cdrPrice = part<Contract['LedgerCdrPrice']>()({
   lines: list(part<Contract['LedgerPriceLine']>()({
-    type: text, reservation: maybe(text), billed: integer, priceMicros: integer,
+    type: text, reservation: maybe(text), volume: integer, billed: integer, priceMicros: integer,
     costMicros: integer,
   })),
 });
@@ -93,7 +93,7 @@ const leg = part<Contract['Leg']>()({
   number: integer, evse: text, owner: or(text, ''), location: maybe(text), window,
   energyWh: maybe(integer), priceCap: maybe(money),
   state: or(text, ''), transactions: or(list(text), []), session: maybe(session), cdr: maybe(cdr),
-  movedFrom: maybe(text), replacedBy: maybe(text),
+  movedFrom: maybe(text), replacedBy: maybe(text), changes: or(list(text), []),
   fee: maybe(part<Contract['LegFee']>()({ kind: text, total: money, remaining: maybe(money) })),
 });
 
@@ -187,11 +187,13 @@ const rowOf = <T>(read: Read<T>): Read<T | null> => (value, path) => {
 /** Only in the state stand a site's hours. */
 export const readSiteRow = rowOf(putLocation);
 
-/** The content of a simple price list, by its hash: a list in force may have changed since. */
-export const readPinnedPrices = rowOf(part<Contract['LedgerTariff']>()({
-  elements: list(part<Contract['LedgerTariffElement']>()({
-    components: list(part<Contract['LedgerPriceComponent']>()({
-      type: text, priceMicros: integer, stepSize: integer,
+/** A simple or an OCPI tariff, by its hash: the one in force may have changed since. */
+export const readPinnedTariff = rowOf(record({
+  taxIncluded: maybe(text), minPrice: maybe(any), maxPrice: maybe(any),
+  elements: list(record({
+    restrictions: maybe(record({ reservation: maybe(text) })),
+    components: list(record({
+      type: text, priceMicros: integer, stepSize: integer, vatMicros: maybe(integer),
     })),
   })),
 }));
@@ -321,5 +323,5 @@ export function isRefused(transaction: { outcome: Pick<Outcome, 'code'> }): bool
 
 /** The exact reason in the reader's language, or in English where the node has no other. */
 export function reasonOf(outcome: Outcome, language: Language): string | null {
-  return outcome.reasons?.[language === 'en' ? 'en' : 'pt'] ?? outcome.reason;
+  return outcome.messages?.[language === 'en' ? 'en' : 'pt'] ?? outcome.reason;
 }

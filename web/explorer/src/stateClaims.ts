@@ -2,10 +2,11 @@
 import { equal } from '../../shared/proof/equal';
 import type { Rows } from '../../shared/proof/state';
 import {
-  isRefused, readDispute, readSiteRow, readTariff, type Location, type OpenHours, type Settlement,
-  type Tariff, type Transaction, type Trip,
+  isRefused, readDispute, readPinnedTariff, readSiteRow, readTariff, type Location, type OpenHours,
+  type Settlement, type Tariff, type Transaction, type Trip,
 } from './api';
 import type { components } from './api-types';
+import { chargingMsOf, tableOf, unconditionalPrices } from './billCheck';
 import type { Claim } from './claims';
 import type { WholeBill, WholeDispute } from './wholeBill';
 
@@ -74,7 +75,7 @@ async function chargeOf(rows: Rows, id: string, shown: Trip): Promise<object> {
 export const tripClaim = (id: string): Claim<Trip> => ({
   said: ({ reason, transaction, legs, ...trip }) => ({
     ...trip,
-    legs: legs.map(({ location, transactions, session, cdr, ...leg }) => ({
+    legs: legs.map(({ location, transactions, changes, session, cdr, ...leg }) => ({
       ...leg,
       session: session && { ...session, transaction: null },
       cdr: cdr && { ...cdr, transaction: null },
@@ -120,8 +121,9 @@ async function voucherCapOf(rows: Rows, id: string): Promise<Contract['Money'] |
 export const billClaim: Claim<WholeBill> = {
   said: ({ cdr: { location, price, transaction, cap, ...cdr }, prices, leg, idlePermille }) => ({
     ...cdr, prices, window: leg?.window, priceCap: leg?.priceCap, idlePermille,
+    chargingMs: prices && price && chargingMsOf(price),
   }),
-  async truth(rows, { cdr: { id, dispute, remaining }, prices, leg, idlePermille }) {
+  async truth(rows, { cdr: { id, dispute, remaining, price }, prices, leg, idlePermille }) {
     const [trip = '', number] = id.split('/');
     const [cdr, whole] = await Promise.all([standingCdr(rows, id), rows('trip', trip)]) as
       [CdrRow | null, TripRow | null];
@@ -129,7 +131,9 @@ export const billClaim: Claim<WholeBill> = {
       return null;
     }
     // Without the list the page says that it computed only a part.
-    const list = prices && await rows('tariff-content', cdr.tariff) as Contract['LedgerTariff'] | null;
+    const [tariff, priced] = await Promise.all([
+      prices && rows(tableOf({ price }), cdr.tariff), prices && price && rows('cdr-price', id),
+    ]);
     const request = cdr.voucher === undefined
       ? whole?.legs.find((each) => String(each.number) === number)?.request
       : { window: cdr.period, priceCap: await voucherCapOf(rows, id) };
@@ -140,7 +144,8 @@ export const billClaim: Claim<WholeBill> = {
       reverseChargedTax: cdr.reverseChargedTax, ...await disputeOf(rows, id, { dispute, remaining }),
       idlePermille: idlePermille === undefined ? null : cdr.idlePermille,
       lines: cdr.lines.map(({ costMicros, ...line }) => line),
-      prices: list?.elements.flatMap((each) => each.components),
+      prices: unconditionalPrices(readPinnedTariff({ row: tariff }, '')),
+      chargingMs: priced && chargingMsOf(priced as Contract['LedgerCdrPrice']),
       window: request?.window, priceCap: request?.priceCap,
     };
   },

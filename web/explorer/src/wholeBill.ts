@@ -4,7 +4,7 @@ import {
 } from './api';
 import { isAdHoc, replacedTrip } from './adHoc';
 import type { Price } from './bill';
-import { checkBill, type BillCheck } from './billCheck';
+import { checkBill, tableOf, unconditionalPrices, type BillCheck } from './billCheck';
 import { maybe, text } from './reading';
 
 export interface WholeBill {
@@ -46,18 +46,18 @@ async function maybeThere<T>(asked: Promise<T>): Promise<T | undefined> {
 }
 
 export async function readBill(
-  api: Pick<Api, 'cdr' | 'cdrRow' | 'pinnedPrices' | 'transaction' | 'trip'>, id: string,
+  api: Pick<Api, 'cdr' | 'cdrRow' | 'pinnedTariff' | 'transaction' | 'trip'>, id: string,
   signal?: AbortSignal,
 ): Promise<WholeBill> {
   const [trip = '', number] = id.split('/');
   const cdr = await api.cdr(id, signal);
   const [pinned, whole, row, issued] = await Promise.all([
-    maybeThere(api.pinnedPrices(cdr.tariff, signal)),
+    maybeThere(api.pinnedTariff(tableOf(cdr), cdr.tariff, signal)),
     cdr.voucher === null ? maybeThere(api.trip(trip, signal)) : undefined,
     maybeThere(api.cdrRow(id, signal)),
     cdr.transaction === null ? undefined : maybeThere(api.transaction(cdr.transaction, signal)),
   ]);
-  const prices: Price[] | null = pinned?.elements.flatMap((each) => each.components) ?? null;
+  const prices = unconditionalPrices(pinned ?? null);
   const leg = cdr.voucher === null
     ? whole?.legs.find((each) => String(each.number) === number) ?? null
     : { window: cdr.period, priceCap: cdr.cap };

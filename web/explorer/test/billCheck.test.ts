@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkBill } from '../src/billCheck';
+import { readPinnedTariff } from '../src/api';
+import { checkBill, unconditionalPrices } from '../src/billCheck';
 
 // 30 kWh × 2.19 = 65.70, and 1.50 once: 67.20
 const prices = [
@@ -61,7 +62,39 @@ test('Without the price list or the stop a bill is checked in part', () => {
 });
 
 test('A price list that is not simple is not judged', () => {
-  expect(checkBill({ ...cdr, price: { lines: [] } }, prices, leg, null)).toBeNull();
+  expect(checkBill({ ...cdr, price: { lines: [] } }, null, leg, null)).toBeNull();
   const parking = { type: 'PARKING_TIME', priceMicros: 1, stepSize: 1 };
   expect(checkBill(cdr, [parking], leg, null)).toBeNull();
+});
+
+const noShow = {
+  components: [{ type: 'FLAT', priceMicros: 9_000_000, stepSize: 1 }],
+  restrictions: { reservation: 'RESERVATION_EXPIRES', days: [] },
+};
+const perHour = { type: 'TIME', priceMicros: 12_000_000, stepSize: 60 };
+const pricesIn = (more: object) => unconditionalPrices(readPinnedTariff({
+  row: { taxIncluded: 'YES', elements: [noShow, { components: [...prices, perHour] }], ...more },
+}, ''));
+
+test('An OCPI tariff bills the time of charging, and not its no-show fee', () => {
+  // 9 min 1 s of the 30 min are billed as 10 min, which add 2.00.
+  const time = { ...perHour, reservation: null, volume: 541_000, billed: 600_000, costMicros: 0 };
+  const check = (amount: number, until = period.until) => checkBill(
+    { ...cdr, period: { ...period, until }, lines: [], price: { lines: [time] }, total: brl(amount) },
+    pricesIn({}), leg, 1000);
+  expect(check(6920)).toMatchObject({ verdict: 'same', sum: 6920 });
+  expect([check(6921)?.verdict, check(6919)?.verdict]).toEqual(['wrong', 'part']);
+  // The CDR does not say how much of that time was after the window.
+  expect(check(6920, '2026-11-23T13:00:00Z')?.verdict).toBe('part');
+});
+
+test.each([
+  { maxPrice: { beforeTaxesMicros: 1 } },
+  { minPrice: { beforeTaxesMicros: 1 } },
+  { taxIncluded: 'NO', elements: [{ components: [{ ...perHour, vatMicros: 100_000 }] }] },
+  { elements: [{ components: prices, restrictions: { minWh: 1, days: [] } }] },
+  { elements: [{ components: prices, restrictions: { reservation: 'RESERVATION', days: [] } }] },
+  { elements: [{ components: [{ ...perHour, type: 'PARKING_TIME' }] }] },
+])('An OCPI tariff with %j is not recalculated', (more) => {
+  expect(pricesIn(more)).toBeNull();
 });

@@ -24,11 +24,11 @@ const portuguese: Reader = { language: 'pt-BR', names, zone: 'UTC' };
 function said(
   kind: string, body: unknown, more: Partial<Transaction> = {}, reader = english,
 ): string {
-  const outcome = { code: 'APPLIED', reason: null, reasons: null };
+  const outcome = { code: 'APPLIED', reason: null, messages: null };
   return sentenceOf({ company: 'br-axe', kind, body, outcome, effects: [], ...more }, reader);
 }
 
-const refused = (code: string) => ({ outcome: { code, reason: null, reasons: null } });
+const refused = (code: string) => ({ outcome: { code, reason: null, messages: null } });
 const admitted = { amount: 1250, currency: 'BRL' };
 const answer = { leg: `${trip}/2` };
 

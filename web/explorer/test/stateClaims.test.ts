@@ -48,7 +48,7 @@ test('The bill of an ad hoc session is checked against the cap of its voucher', 
   const node = {
     cdr: () => Promise.resolve(cdr),
     cdrRow: () => Promise.resolve({ idlePermille: null }),
-    pinnedPrices: () => Promise.resolve({ elements: [{ components: [{ ...line, stepSize: 1 }] }] }),
+    pinnedTariff: () => Promise.resolve({ elements: [{ components: [{ ...line, stepSize: 1 }] }] }),
     trip: () => Promise.reject(new Error('An ad hoc session has no trip.')),
   } as unknown as Parameters<typeof readBill>[0];
   const signed = { amount: 1_000, currency: 'BRL' };
@@ -63,6 +63,20 @@ test('The bill of an ad hoc session is checked against the cap of its voucher', 
   expect(shown.check).toMatchObject({ verdict: 'same', sum: 4_000, owed: 1_500 });
   expect(billClaim.said(shown)).toMatchObject({ voucher: 'cd', priceCap: cap });
   expect(await billClaim.truth(rows, shown)).toMatchObject({ voucher: 'cd', priceCap: signed });
+});
+
+test('The OCPI tariff and the time of charging are compared with the state', async () => {
+  const prices = [{ type: 'TIME', priceMicros: 9_000_000, stepSize: 1 }];
+  const price = (volume: number) => ({ lines: [{ type: 'TIME', volume }] });
+  const others = state({}, 'OPEN');
+  const rows: Rows = (table, key) =>
+    table === 'ocpi-tariff-content' ? Promise.resolve({ elements: [{ components: prices }] })
+    : table === 'cdr-price' ? Promise.resolve(price(1000))
+    : others(table, key);
+  const shown = { ...bill, prices, cdr: { ...bill.cdr, price: price(2000) } } as WholeBill;
+
+  expect(billClaim.said(shown)).toMatchObject({ prices, chargingMs: 2000 });
+  expect(await billClaim.truth(rows, shown)).toMatchObject({ prices, chargingMs: 1000 });
 });
 
 test.each(['ab/1/1', 'ab/1'])('The expired %s is neither verified nor refuted', async (id) => {

@@ -15,7 +15,7 @@ type Row = Record<string, Json>;
 interface Batch { count: number; root: string; restored: number[] }
 interface WholeRecord {
   id: string; trip?: Row; sessions: Row[]; reports: Row[]; cdrs: Row[]; disputes: Row[];
-  broken: Row[];
+  broken: Row[]; prices: Row[];
 }
 
 const finders: Partial<Record<Table, (record: WholeRecord, key: RowKey) => Row | undefined>> = {
@@ -23,6 +23,7 @@ const finders: Partial<Record<Table, (record: WholeRecord, key: RowKey) => Row |
   session: ({ sessions }, key) => sessions.find(({ id }) => id === key),
   report: ({ reports, cdrs }, key) => reports[cdrs.findIndex(({ session }) => session === key)],
   cdr: ({ cdrs }, key) => cdrs.find(({ session }) => session === key),
+  'cdr-price': ({ prices }, key) => prices.find(({ session }) => session === key),
   'broken-leg': ({ broken }, key) => broken.find(({ leg }) => leg === key),
   dispute: ({ disputes }, key) => disputes.find(({ session }) => session === key),
 };

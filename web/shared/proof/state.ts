@@ -22,6 +22,7 @@ const tables = {
   'session': [false, 'Session'],
   'report': [false, 'ReportedSession'],
   'cdr': [false, 'Cdr'],
+  'cdr-price': [false, 'CdrPrice'],
   'period': [false, 'Period'],
   'broken-leg': [false, 'BrokenLeg'],
   'dispute': [false, 'Dispute'],
