@@ -3844,6 +3844,8 @@ export interface components {
             movedFrom?: string;
             /** @description The no-show fee or the penalty, if the leg has one with an amount. */
             fee?: components["schemas"]["LegFee"];
+            /** @description The transactions that canceled, extended or broke this leg since the node was upgraded to 1.5.0, in log order. They are not in `transactions`. */
+            changes?: components["schemas"]["Digest"][];
         };
         /** @description A summary of a charge detail record (CDR). */
         LegCdr: {
@@ -4115,6 +4117,8 @@ export interface components {
             reasonCode?: string;
             /** @description The text of the rejection in each language. */
             reasons?: components["schemas"]["Sentences"];
+            /** @description What failed and what to do, for people. The wording can change. */
+            messages?: components["schemas"]["Sentences"];
         };
         /** @description A payment between two companies. The money is transferred outside Tomada. */
         Payment: {
