@@ -523,7 +523,8 @@ async function chargeAdHoc(page: Page, company: Company, isReserved = false): Pr
     car.draw(12_000, 22_000);
     await expect(page.getByText('12.0 kWh', { exact: true })).toBeVisible();
     await expect(page.getByText(/^Charge to \d+% here/)).toBeInViewport();
-    await expect(page.getByText('Maximum', { exact: true }).filter({ visible: true })).toHaveCount(1);
+    await expect(page.getByText('Maximum', { exact: true }).filter({ visible: true }))
+      .toHaveCount(1);
     await expect(terms).toHaveCount(Number(isReserved));
     await glance(page, 'an ad hoc session on a trip');
   } finally {

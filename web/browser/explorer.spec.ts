@@ -296,8 +296,23 @@ test('the front page shows charging, and a hidden tab closes its stream', async 
   await page.getByRole('table', { name: 'Recent charging sessions' })
     .getByRole('link').first().click();
   await isProven(page);
-  await expect(page.getByText('Your browser verified this CDR and its tariff')).toBeVisible();
   await glance(page, 'a CDR');
+});
+
+test('a CDR under a demo tariff is recalculated', async ({ page, companies, request }) => {
+  const [{ address }] = companies;
+  const list = async (path: string) => (await (await request.get(`${address}/v1/${path}`)).json() as
+    { items: { id: string; hash?: string; tariff?: string }[] }).items;
+  // These have no price for time, which can be recalculated only within the window.
+  const hashes = (await list('tariffs?id=br-aaa/dc,br-bbb/dc')).map((each) => each.hash);
+  let id = '';
+  await expect.poll(async () => {
+    id = (await list('cdrs?limit=100')).find((each) => hashes.includes(each.tariff))?.id ?? '';
+    return id;
+  }, 'such a CDR').not.toBe('');
+  await page.goto(`${address}/#/bills/${encodeURIComponent(id)}`);
+  await expect(page.getByText('Your browser recalculated the total')).toBeVisible();
+  await glance(page, 'a recalculated CDR');
 });
 
 test('a settlement names its companies and leads to its CDRs', async ({

@@ -9,7 +9,7 @@
   import type { Plan } from '../contract';
   import { driver } from '../driver.svelte';
   import Cancellations from '../trips/Cancellations.svelte';
-  import { replacing } from '../trips/changes';
+  import { replacing } from '../trips/moves';
   import Charger from '../trips/Charger.svelte';
   import Emergency from '../trips/Emergency.svelte';
   import { amounts } from '../trips/format';

@@ -7,16 +7,16 @@ import { draftOf } from '../plan/draft';
 import { distinct, itineraryOf, legsOf, swapped, totalsOf } from '../plan/itinerary';
 import { rejectionText } from '../rejections';
 import { Stored } from '../stored.svelte';
-import {
-  changesOf, checkOf, compareOptions, hasUsedReservation, isChanged, leftWith, moveOf, replacing, stillHolds,
-  type Change,
-} from '../trips/changes';
+import { checkOf, hasUsedReservation, isChanged, leftWith } from '../trips/changes';
 import { cancellationText, period } from '../trips/format';
 import { arrivalsAt, delayedUntil, isAtRisk, lateStops } from '../trips/late';
 import {
   activeOf, alertsOf, hasOwnNotes, journeyOf, journeysOf, merge, nextStop, receiptIdsOf, statusOf, withRecord,
   replacementsOf, type Note, type Stop, type Trip, usefulLimits,
 } from '../trips/model';
+import {
+  changesOf, compareOptions, moveOf, replacing, stillHolds, type Change,
+} from '../trips/moves';
 import { withVisits, type Charge } from '../trips/visits';
 
 const brl = (amount: number) => ({ amount, currency: 'BRL' });

@@ -8,9 +8,10 @@
   import { driver } from '../driver.svelte';
   import { t } from './change.texts';
   import ChangeFacts from './ChangeFacts.svelte';
-  import { changesOf, moveOf, stillHolds, type Change, type Wish } from './changes';
+  import type { Wish } from './changes';
   import { check } from './check.svelte';
   import type { Journey } from './model';
+  import { changesOf, moveOf, stillHolds, type Change } from './moves';
   import Outlook from './Outlook.svelte';
   import { spotOf } from './places';
   import Previewed from './Previewed.svelte';

@@ -3,7 +3,7 @@
   import { money } from '../../shared/format';
   import { language } from '../../shared/reader';
   import { t } from './change.texts';
-  import type { Change } from './changes';
+  import type { Change } from './moves';
   import Charger from './Charger.svelte';
   import Facts from './Facts.svelte';
   import { period } from './format';

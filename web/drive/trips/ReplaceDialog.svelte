@@ -6,12 +6,13 @@
   import { resource } from '../../shared/resource.svelte';
   import { t } from './change.texts';
   import ChangeDialog from './ChangeDialog.svelte';
-  import { compareOptions, windowOf, type Swap } from './changes';
+  import type { Swap } from './changes';
   import Charger from './Charger.svelte';
   import { check } from './check.svelte';
   import { duration, period } from './format';
   import { expectedMs } from './late';
   import type { Journey } from './model';
+  import { compareOptions, windowOf } from './moves';
   import Options from './Options.svelte';
   import { spotOf, zoneOf } from './places';
   import { t as tripText } from './trips.texts';

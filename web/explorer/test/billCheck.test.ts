@@ -79,9 +79,9 @@ const pricesIn = (more: object) => unconditionalPrices(readPinnedTariff({
 test('An OCPI tariff bills the time of charging, and not its no-show fee', () => {
   // 9 min 1 s of the 30 min are billed as 10 min, which add 2.00.
   const time = { ...perHour, reservation: null, volume: 541_000, billed: 600_000, costMicros: 0 };
-  const check = (amount: number, until = period.until) => checkBill(
-    { ...cdr, period: { ...period, until }, lines: [], price: { lines: [time] }, total: brl(amount) },
-    pricesIn({}), leg, 1000);
+  const check = (amount: number, until = period.until) => checkBill({
+    ...cdr, period: { ...period, until }, lines: [], price: { lines: [time] }, total: brl(amount),
+  }, pricesIn({}), leg, 1000);
   expect(check(6920)).toMatchObject({ verdict: 'same', sum: 6920 });
   expect([check(6921)?.verdict, check(6919)?.verdict]).toEqual(['wrong', 'part']);
   // The CDR does not say how much of that time was after the window.

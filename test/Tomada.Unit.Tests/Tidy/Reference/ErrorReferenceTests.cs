@@ -32,8 +32,9 @@ public partial class ErrorReferenceTests
         + Section(
             "Rejection reasons",
             "The reason identifies the rule that rejected a transaction. The public API returns "
-            + "it as `reasonCode`. In the message, each name in braces stands for a value. "
-            + "Exports use a different, fixed wording, so match on the code and not on the text.")
+            + "it as `reasonCode`, and its message in English and Portuguese as `messages`. In the "
+            + "message, each name in braces stands for a value. Exports and `reasons` use a "
+            + "different, fixed wording, so match on the code and not on the text.")
         + Markdown.Table(
             ["Reason", "Outcome", "Message"], Enum.GetValues<ReasonCode>().Select(ReasonRow)));
 
