@@ -76,11 +76,14 @@ public sealed record Offer(EvseId Evse, int Connector, Digest Tariff, bool IsDef
 /// <param name="RejectedAlias">The alias of a card that the eMSP has rejected.</param>
 /// <param name="InPlaceOf">The driver's own reservation at the location, if there is one.</param>
 /// <param name="NotHeld">Reservations that the eMSP has confirmed are not the driver's.</param>
+/// <param name="RequestedFor">Present if the eMSP's staff accepted a request. It is the result of
+/// <see cref="KeyOf"/> for the card that the request named.</param>
 public sealed record Grant(
     Digest Id, CompanyId Home, ImmutableArray<Offer> Offers, string TimeZone, Timestamp StartBy,
     SignedVoucher? Voucher = null, string? Alias = null, string? Stop = null,
     bool? IsLate = null, Offer? StartOffer = null, StandingCover? Standing = null,
-    string? RejectedAlias = null, LegId? InPlaceOf = null, ImmutableArray<LegId>? NotHeld = null)
+    string? RejectedAlias = null, LegId? InPlaceOf = null, ImmutableArray<LegId>? NotHeld = null,
+    Digest? RequestedFor = null)
 {
     private static readonly Codec<string> s_text = Codecs.Text(1, 1_024);
 
@@ -101,7 +104,8 @@ public sealed record Grant(
         .Optional(12, "rejectedAlias", x => x.RejectedAlias, s_text)
         .OptionalValue(13, "inPlaceOf", x => x.InPlaceOf, LegId.Codec)
         .OptionalValue(
-            14, "notHeld", x => x.NotHeld, Codecs.List(LegId.Codec, 1, ChargingLimits.NotHeldMax));
+            14, "notHeld", x => x.NotHeld, Codecs.List(LegId.Codec, 1, ChargingLimits.NotHeldMax))
+        .OptionalValue(15, "requestedFor", x => x.RequestedFor, Digest.Codec);
 
     /// <summary>The standing voucher, unless it is only kept in case of an outage.</summary>
     public StandingCover? Cover =>
@@ -110,6 +114,10 @@ public sealed record Grant(
     /// <summary>The ledger time after which no session can be billed with it.</summary>
     public Timestamp ReportBy =>
         Voucher?.Voucher.ReportBy ?? StartBy.Plus(ChargingLimits.VoucherWait);
+
+    /// <summary>Identifies a card, or none. Unlike its alias, this links no two sessions.</summary>
+    public Digest KeyOf(string? alias) => Digest.Tagged(
+        "tomada/v1/requested-card", Id.ToArray(), alias is null ? [] : s_text.Encode(alias));
 
     /// <summary>Takes a higher cap. If it covers the cost, an outage needs no cover any more.
     /// </summary>

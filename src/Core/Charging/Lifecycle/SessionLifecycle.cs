@@ -439,7 +439,13 @@ public static class SessionLifecycle
         CpoSession session, LedgerState state, CompanyId self, Grant grant) =>
         Enter(WithoutRequest(session), Payable(grant.Home == self)) with
         {
-            Grant = grant,
+            // The eMSP keeps the card of an authorization if a later request names none.
+            Grant = grant with
+            {
+                RequestedFor = session.Request!.Alias is null && grant.Id == session.Grant?.Id
+                    ? session.Grant.RequestedFor ?? grant.KeyOf(null)
+                    : grant.KeyOf(session.Request.Alias),
+            },
             Home = grant.Home,
             Offer = grant.Offers[0],
             TimeZone = grant.TimeZone,

@@ -33,7 +33,7 @@ internal sealed class CpoService
         NodeStore database, HandlerLedger ledger, IPeerCalls calls, TimeProvider wall,
         ILogger logger, CpoOptions options)
     {
-        (_ledger, _index, Wall) = (ledger, database.History, wall);
+        (_ledger, _index, Gaps, Wall) = (ledger, database.History, database.Gaps, wall);
         (Store, _unlockAtGateway) = (options.Store, options.Unlock);
         ICards cards = options.Cards;
         _book = new SessionBook(Store, new ReviewIndex(ledger), logger);
@@ -64,7 +64,7 @@ internal sealed class CpoService
             id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers,
             Fees, requests);
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
-        Review = new(ledger, _book, pricing, requests, _billing, options.FindOwed);
+        Review = new(ledger, wall, _book, pricing, requests, _billing, options.FindOwed);
         calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));
         calls.Handle(
             RoamingCalls.Start,
@@ -82,6 +82,8 @@ internal sealed class CpoService
     public TimeProvider Wall { get; }
 
     public CpoStore Store { get; }
+
+    public DataGaps Gaps { get; }
 
     public HistoryView History => new(_ledger.State(), _index);
 

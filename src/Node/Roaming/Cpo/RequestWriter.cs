@@ -17,15 +17,16 @@ internal sealed class RequestWriter(
 
     private readonly EarlierReports _earlier = new(ledger);
 
-    /// <summary>Returns the session as it waits for the eMSP, or why it cannot be asked.</summary>
+    /// <summary>Returns the session as it waits for the eMSP, or why it cannot be asked. A repeated
+    /// decision returns the stored session.</summary>
     /// <param name="session">The session with the values of staff.</param>
     /// <param name="cause">Why the node has not billed it.</param>
     /// <param name="changes">They name the payer or the card.</param>
     /// <param name="isEnergyGiven">Whether staff named the energy.</param>
-    /// <param name="open">The request that the stored session waits for.</param>
+    /// <param name="stored">The session before the decision.</param>
     public (CpoSession? Asking, Objection? Why) Write(
         CpoSession session, string cause, BillChanges changes, bool isEnergyGiven,
-        PaymentRequest? open)
+        CpoSession stored)
     {
         LedgerState state = ledger.StateWith(session.LedgerId);
         DateTimeOffset startedAt = state.Clock.ToWall(session.Start).ToDateTimeOffset();
@@ -37,9 +38,14 @@ internal sealed class RequestWriter(
 
         CompanyId home = card?.Home ?? changes.Payer!.Value;
         Grant? own = card is null && session.Grant?.Home == home ? session.Grant : null;
+        string? alias = card?.Alias ?? own?.Alias ?? own?.RejectedAlias;
+        if (IsRepeated(stored, session, home, alias))
+        {
+            return (stored, null);
+        }
 
         // The own eMSP books a request at once, so a second ID could book a second sale.
-        open = open?.Home == ledger.Self ? open : null;
+        PaymentRequest? open = stored.Request?.Home == ledger.Self ? stored.Request : null;
         if (open is not null && (open.Home != home || (card?.Alias ?? open.Alias) != open.Alias))
         {
             return (null, s_stillBilling);
@@ -56,32 +62,9 @@ internal sealed class RequestWriter(
                 $"O CDR não pode mais ser estornado. Acerte diretamente com {session.Home}."));
         }
 
-        EvseTerms? evse = pricing.FindEvse(state, session.Report.Evse, session.Start);
-        if ((evse?.Published.Location ?? session.Voucher?.Location) is not { } location
-            || FindOffer(state, session) is not { } offer)
-        {
-            return (null, new(
-                $"EVSE {session.Report.Evse} has no tariff. Publish it first",
-                $"O ponto de recarga {session.Report.Evse} não tem tarifa. Publique-o primeiro."));
-        }
-
-        string zone = evse?.TimeZone ?? session.TimeZone;
-        CpoSession priced = CorrectionPolicy.Price(
-            session with { Offer = offer, TimeZone = zone }, changes.Amount, pricing);
-        if (CorrectionPolicy.CheckPrice(priced, isEnergyGiven, changes.Amount) is { } wrong)
-        {
-            return (null, wrong);
-        }
-
-        HoldCause? overlap = WhyOverlaps(state, priced);
-        PaymentRequest request = new(
-            open?.Authorization ?? (keepsId ? own!.Id : NewId(session)),
-            home, offer, location, zone,
-            pricing.TariffOf(offer), priced.Period, priced.Total.EnergyWh, priced.Cost!.Value,
-            ledger.Now(), card?.Alias ?? open?.Alias ?? own?.Alias ?? own?.RejectedAlias,
-            OrderResult.Brief(overlap?.ToString() ?? cause));
-        session = session with { Correction = priced.Correction };
-        return (session.Apply(new CpoEvent.PaymentRequested(request, overlap)), null);
+        Digest id = open?.Authorization ?? (keepsId ? own!.Id : NewId(session));
+        return Price(
+            state, session, cause, changes.Amount, isEnergyGiven, (id, home, open?.Alias ?? alias));
     }
 
     /// <summary>
@@ -113,6 +96,58 @@ internal sealed class RequestWriter(
         CpoSession billed = session.Apply(new CpoEvent.StaffBilled(request.Home == ledger.Self));
         HoldCause? overlap = WhyOverlaps(ledger.StateWith(session.LedgerId), billed);
         return billed.Apply(new CpoEvent.PaymentRequested(request, overlap));
+    }
+
+    /// <summary>Returns whether the payer is being asked for these values, or has accepted them.
+    /// It compares no price, because the tariff is found differently after the first time.
+    /// </summary>
+    private static bool IsRepeated(
+        CpoSession stored, CpoSession decided, CompanyId home, string? alias)
+    {
+        if ((stored.Period, stored.Total.EnergyWh, stored.Corrected?.Amount)
+            != (decided.Period, decided.Total.EnergyWh, decided.Corrected!.Amount))
+        {
+            return false;
+        }
+
+        if ((stored.Request ?? stored.NextRequest) is { } asked)
+        {
+            return (asked.Home, asked.Alias) == (home, alias);
+        }
+
+        return stored.State is CpoState.Reporting or CpoState.Billed or CpoState.Recorded
+            && stored.Grant is { RequestedFor: { } key } grant && grant.Home == home
+            && (alias is null || key == grant.KeyOf(alias)) && stored.CappedCost == stored.Cost;
+    }
+
+    private (CpoSession? Asking, Objection? Why) Price(
+        LedgerState state, CpoSession session, string cause, Money? amount, bool isEnergyGiven,
+        (Digest Id, CompanyId Home, string? Alias) payer)
+    {
+        EvseTerms? evse = pricing.FindEvse(state, session.Report.Evse, session.Start);
+        if ((evse?.Published.Location ?? session.Voucher?.Location) is not { } location
+            || FindOffer(state, session) is not { } offer)
+        {
+            return (null, new(
+                $"EVSE {session.Report.Evse} has no tariff. Publish it first",
+                $"O ponto de recarga {session.Report.Evse} não tem tarifa. Publique-o primeiro."));
+        }
+
+        string zone = evse?.TimeZone ?? session.TimeZone;
+        CpoSession priced = CorrectionPolicy.Price(
+            session with { Offer = offer, TimeZone = zone }, amount, pricing);
+        if (CorrectionPolicy.CheckPrice(priced, isEnergyGiven, amount) is { } wrong)
+        {
+            return (null, wrong);
+        }
+
+        HoldCause? overlap = WhyOverlaps(state, priced);
+        PaymentRequest request = new(
+            payer.Id, payer.Home, offer, location, zone,
+            pricing.TariffOf(offer), priced.Period, priced.Total.EnergyWh, priced.Cost!.Value,
+            ledger.Now(), payer.Alias, OrderResult.Brief(overlap?.ToString() ?? cause));
+        session = session with { Correction = priced.Correction };
+        return (session.Apply(new CpoEvent.PaymentRequested(request, overlap)), null);
     }
 
     /// <summary>An own driver or a guest has no CDR on the ledger. They owe what the last progress

@@ -183,14 +183,14 @@ internal sealed class SessionBook
                 ? next
                 : null);
 
-    /// <summary>For its worker: gets a stored session, and a task that ends at its next change.
+    /// <summary>Gets a stored session, and a task that ends at its next change if it is open.
     /// </summary>
     public async Task<(CpoSession Session, Task Changed)> WatchAsync(Digest id)
     {
         Entry entry;
         lock (_gate)
         {
-            entry = _open[id];
+            entry = _open.GetValueOrDefault(id) ?? new(_store.Find(id)!, Task.CompletedTask, new());
         }
 
         await entry.Saved;

@@ -43,8 +43,8 @@ internal sealed record BillChanges(
 
 /// <summary>Carries out what staff decide about a session.</summary>
 internal sealed class SessionReview(
-    HandlerLedger ledger, SessionBook book, SessionPricing pricing, RequestWriter requests,
-    SessionBilling billing, Func<CpoSession, OwedAnswer?> findOwnOwed)
+    HandlerLedger ledger, TimeProvider wall, SessionBook book, SessionPricing pricing,
+    RequestWriter requests, SessionBilling billing, Func<CpoSession, OwedAnswer?> findOwnOwed)
 {
     /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
     public Timestamp? DeadlineOf(CpoSession session) => session.IsOffLedger(ledger.Self)
@@ -113,14 +113,19 @@ internal sealed class SessionReview(
     /// <param name="changes">Further corrections.</param>
     /// <param name="cause">For a decision about many sessions: the cause that this one must have.
     /// </param>
-    public Task<ReviewResult> BillAsync(
+    public async Task<ReviewResult> BillAsync(
         Digest id, long? energyWh, Timestamp? end, string? note, BillChanges? changes = null,
-        HoldCode? cause = null) =>
-        DecideAsync(id, note, cause, now =>
+        HoldCode? cause = null)
+    {
+        ReviewResult decided = await DecideAsync(id, note, cause, now =>
         {
             ReviewResult result = Preview(now, energyWh, end, changes, cause, note);
             return result with { Session = requests.WriteOffFirst(now, result.Session) };
         });
+        return decided.Why is null && AsksOwnEmsp(decided.Session)
+            ? new(await AwaitOwnEmspAsync(id), null)
+            : decided;
+    }
 
     /// <summary>Returns the result of <see cref="BillAsync"/>, and stores nothing.</summary>
     public ReviewResult Preview(
@@ -329,7 +334,7 @@ internal sealed class SessionReview(
         if (changes is not { Payer: null, Card: null })
         {
             (CpoSession? asking, Objection? why) = requests.Write(
-                billed, CauseOf(session), changes, energyWh is not null, session.Request);
+                billed, CauseOf(session), changes, energyWh is not null, session);
             return why is null ? Ask(session, asking!) : Rejected(session, why);
         }
 
@@ -397,6 +402,24 @@ internal sealed class SessionReview(
 
     private static ReviewResult Rejected(CpoSession session, Objection objection) =>
         new(session, objection.Why, objection.Portuguese);
+
+    private bool AsksOwnEmsp(CpoSession session) =>
+        (session.Request ?? session.NextRequest)?.Home == ledger.Self;
+
+    /// <summary>The own eMSP accepts by itself, so staff get the result and not the hold that
+    /// precedes it.</summary>
+    private async Task<CpoSession> AwaitOwnEmspAsync(Digest id)
+    {
+        Task late = Task.Delay(CpoLimits.CallTimeout, wall);
+        while (true)
+        {
+            (CpoSession session, Task changed) = await book.WatchAsync(id);
+            if (!AsksOwnEmsp(session) || await Task.WhenAny(late, changed) == late)
+            {
+                return session;
+            }
+        }
+    }
 
     private async Task<ReviewResult> DecideAsync(
         Digest id, string? note, HoldCode? cause, Func<CpoSession, ReviewResult> decide)

@@ -123,11 +123,14 @@ internal sealed class ChargeFinder(SessionSources sources)
             { Cdr: not null } => ChargeState.Issued,
             { IsSettledDirectly: true } => ChargeState.Settled,
             { HasEnded: false } => ChargeState.Charging,
+
+            // Its energy counts for the payer that the CPO's record has now.
+            { IsWaived: true } when session.Owner == sources.Self => ChargeState.WrittenOff,
             _ => session.Owner == sources.Self ? ChargeState.Own : ChargeState.Ended,
         };
         CompanyCharge charge = new(
             $"{session.Leg}", ChargeType.AdHoc, state, sources.Self, known.Evse, known.StartedAt,
-            known.At, known.EnergyWh, known.Cost);
+            known.At, state == ChargeState.WrittenOff ? 0 : known.EnergyWh, known.Cost);
         return AddPartner(charge with { Leg = session.Leg }, session);
     }
 
