@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Net;
 using Tomada.Api.Control;
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
@@ -27,14 +28,16 @@ internal sealed class HealthReport(
         HealthCodes.TaskFailing,
     ];
 
-    /// <summary>The control listener's port, which the system may have chosen.</summary>
-    public int Port { get; set; } = config.Control.Listen.Port;
+    /// <summary>The control listener's address. The system may have chosen its port.</summary>
+    public IPEndPoint Listener { get; set; } = config.Control.Listen;
 
     public HealthProbes Probes => new(ListNotActive, ListNotReady);
 
     private ImmutableArray<HealthProblem> Problems => monitor.Problems;
 
-    public HealthProblemAnswer[] ListProblems() => [.. Problems.Select(DescribeWithLink)];
+    /// <summary>Notifications link to a host name, because their readers use passkeys.</summary>
+    public HealthProblemAnswer[] ListProblems() =>
+        [.. Problems.Select(each => Link(each, new($"http://localhost:{Listener.Port}")))];
 
     /// <summary>Returns the messages for the network's <c>troubles</c> field.</summary>
     public string[] ListTroubles() =>
@@ -44,9 +47,10 @@ internal sealed class HealthReport(
     public string[] ListNotReady() =>
         phase.HasStarted ? monitor.ListOutages() : [HealthProbes.Starting];
 
+    /// <summary>Links to the address at which <c>tomada company open</c> signs in.</summary>
     public HealthAnswer Describe() => Describe(
         config.Company, monitor, phase.HasStarted, ListNotReady() is [], IsOfMember, IsSetUp,
-        DescribeWithLink);
+        each => Link(each, PageAddress.Of(Listener)));
 
     /// <summary>Describes a standby that has started.</summary>
     public static HealthAnswer DescribeStandby(
@@ -114,11 +118,9 @@ internal sealed class HealthReport(
         _ => "settings/health",
     };
 
-    private HealthProblemAnswer DescribeWithLink(HealthProblem problem)
+    private HealthProblemAnswer Link(HealthProblem problem, Uri local)
     {
-        Uri site = config.Staff is { } staff
-            ? new Uri($"{staff.Url}")
-            : new Uri($"http://localhost:{Port}");
+        Uri site = config.Staff is { } staff ? new Uri($"{staff.Url}") : local;
         return Describe(problem) with
         {
             Link = $"{new Uri(site, StaffSite.Page)}#/{PageOf(problem)}",

@@ -37,7 +37,7 @@ internal sealed class ControlApiFeature(
         WebApplication server = Own(
             await ControlServer.StartAsync(settings.DataDirectory, services, cancellationToken));
         IPEndPoint bound = HttpServer.EndPointOf(server, listen);
-        health.Port = bound.Port;
+        health.Listener = bound;
         directory.Publish(directory.Endpoints with
         {
             Peer = peers.EndPoint.ToString(),
