@@ -173,9 +173,11 @@ internal sealed class CpoSessionEndpoints(
         long? before = ControlParameter.Before.Number(context);
         HoldCode? cause = CauseOf(context);
         bool isUrgent = s_urgent.Flag(context) || cause is not null;
+        bool isComplete = new SessionSources(cpo.History, config.Company) { Gaps = cpo.Gaps.All }
+            .FindLoss(filter.From, filter.Until) is null;
         if (!isUrgent && !filter.NeedsReview)
         {
-            return ListNewest(filter, before, (int)limit);
+            return ListNewest(filter, before, (int)limit) with { Complete = isComplete };
         }
 
         ReviewIndex index = cpo.InReview;
@@ -188,6 +190,7 @@ internal sealed class CpoSessionEndpoints(
         {
             Review = index.Sum(chosen),
             Causes = [.. all.GroupBy(each => each.Cause).Select(each => index.Sum(each, each.Key))],
+            Complete = isComplete,
         };
 
         T? Read<T>(ControlParameter parameter, string allowed, Func<string, T> parse)

@@ -5145,6 +5145,11 @@ export interface components {
             review: null | components["schemas"]["ReviewSum"];
             /** @description With `review`: the sum for each main cause, ignoring `cause`. */
             causes: null | components["schemas"]["ReviewSum"][];
+            /**
+             * @description False if the node has lost data of this time, so that sessions may be missing from the list and its sums.
+             * @default true
+             */
+            complete: boolean;
         };
         /** @description A request for a named API token. */
         CreateApiTokenRequest: {

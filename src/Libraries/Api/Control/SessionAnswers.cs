@@ -120,9 +120,11 @@ public sealed record HoldCauseAnswer(
 /// <param name="Before">Pass it as `before` to get the next page. Absent on the last page.</param>
 /// <param name="Review">With `review`: the sum of all matching sessions, on all pages.</param>
 /// <param name="Causes">With `review`: the sum for each main cause, ignoring `cause`.</param>
+/// <param name="Complete">False if the node has lost data of this time, so that sessions may be
+/// missing from the list and its sums.</param>
 public sealed record CpoSessionPageAnswer(
     CpoSessionAnswer[] Items, long? Before, ReviewSumAnswer? Review = null,
-    ReviewSumAnswer[]? Causes = null);
+    ReviewSumAnswer[]? Causes = null, bool Complete = true);
 
 /// <summary>What a request to bill a session would do.</summary>
 /// <param name="Cost">The list price with the given values.</param>

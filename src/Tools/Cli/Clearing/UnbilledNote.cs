@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Cli.Sessions;
 using Tomada.Common;
 
 namespace Tomada.Cli.Clearing;
@@ -15,6 +16,7 @@ internal static class UnbilledNote
                 await control.CpoSessionsAsync([("review", "true"), ("limit", "1")], stop);
             return page.Review is { Unbilled: > 0 } sum
                 ? $"\n\nNot included: {sum.Describe()} See 'tomada session list --review'."
+                    + (page.Complete ? "" : $" {SessionText.Incomplete}")
                 : "";
         }
         catch (UserException failure)

@@ -70,8 +70,7 @@ internal static class DriverBillsCommand
 
         if (!bills.Complete)
         {
-            Console.Error.WriteLine(
-                "Sales may be missing, because this node lost data. See 'tomada restore status'.");
+            Console.Error.WriteLine(SessionText.Incomplete);
         }
 
         if (bills.Unpriced > 0)

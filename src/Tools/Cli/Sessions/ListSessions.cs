@@ -100,6 +100,11 @@ internal static class ListSessions
         using ControlClient control = parsed.OpenControl(s_data);
         CpoSessionPageAnswer found =
             await ReadAsync(control, FilterOf(parsed, !isJson && csv is null), limit, stop);
+        if (!found.Complete)
+        {
+            Console.Error.WriteLine(SessionText.Incomplete);
+        }
+
         if (csv is not (null or "-"))
         {
             await CdrsCommand.WriteAsync(csv, SessionText.Csv(found.Items), stop);

@@ -45,7 +45,8 @@
 </script>
 
 <Loaded from={held}>
-  {#snippet children({ items: rows, causes, before })}
+  {#snippet children({ items: rows, causes, before, complete })}
+    {#if complete === false && causes?.length}<p class="note">{$review('incomplete')}</p>{/if}
     <CauseGroups sums={causes ?? []} {rows} {changed} />
     {#if before !== null}
       <p class="note row spread">

@@ -3,6 +3,10 @@ import { texts } from '../../../shared/texts';
 import { labelsOf } from '../parts/labels';
 
 export const t = texts({
+  incomplete: [
+    'Sessions may be missing from the list and its sums, because this node has lost data.',
+    'Podem faltar sessões na lista e nas somas, porque este nó perdeu dados.',
+  ],
   byCause: ['By cause', 'Por motivo'],
   count: ['{n|# session|# sessions}', '{n|# sessão|# sessões}'],
   next: ['Next deadline: {time}', 'Próximo prazo: {time}'],
