@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
 using Tomada.Node.Sqlite;
@@ -62,6 +63,14 @@ internal sealed class OwnCards(Database database, TimeProvider wall)
         GROUP BY driver
         """,
         row => (row.GetString(0), row.GetInt32(1)))).ToDictionary();
+
+    /// <summary>Lists the drivers all of whose cards are blocked.</summary>
+    public List<string> ListBlockedDrivers() => database.Read(db => db.Select(
+        """
+        SELECT driver FROM cards WHERE driver IS NOT NULL AND is_removed = 0
+        GROUP BY driver HAVING count(blocked_at) = count(*)
+        """,
+        row => row.GetString(0)));
 
     /// <summary>Blocks the matching cards, and returns their numbers.</summary>
     public List<long> Block(CardFilter filter) => Change(filter, Block);
@@ -194,6 +203,8 @@ internal sealed record CardFilter(string Condition, object Value)
 
     public static CardFilter OfId(string normalized) => new("id = ?1", normalized);
 
+    public static CardFilter OfIds(IEnumerable<string> normalized) => OfAny("id", normalized);
+
     public static CardFilter OfNumber(long number) => new("number = ?1", number);
 
     public static CardFilter OfLabel(string label) => new("label = ?1", label);
@@ -203,10 +214,7 @@ internal sealed record CardFilter(string Condition, object Value)
     public static CardFilter OfNumbers(long[] numbers) =>
         new("number IN (SELECT value FROM json_each(?1))", $"[{string.Join(',', numbers)}]");
 
-    /// <summary>The IDs must be valid, because they are not escaped.</summary>
-    public static CardFilter OfDrivers(IEnumerable<string> drivers) => new(
-        "driver IN (SELECT value FROM json_each(?1))",
-        $"[{string.Join(',', drivers.Select(each => $"\"{each}\""))}]");
+    public static CardFilter OfDrivers(IEnumerable<string> drivers) => OfAny("driver", drivers);
 
     /// <summary>Scans all cards for the result of <see cref="CardId.Mask"/>.</summary>
     public static CardFilter OfMask(string mask) =>
@@ -215,4 +223,8 @@ internal sealed record CardFilter(string Condition, object Value)
     /// <summary>Scans all labels, and ignores the case of ASCII letters.</summary>
     public static CardFilter OfLabelPart(string part) =>
         new("instr(lower(label), lower(?1)) > 0", part);
+
+    private static CardFilter OfAny(string column, IEnumerable<string> values) => new(
+        $"{column} IN (SELECT value FROM json_each(?1))",
+        $"[{string.Join(',', values.Select(each => $"\"{JsonEncodedText.Encode(each)}\""))}]");
 }

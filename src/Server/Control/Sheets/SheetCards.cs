@@ -12,12 +12,13 @@ internal sealed class SheetCards(
     private readonly Dictionary<string, int> _lineOf = [];
     private readonly string[] _dateOrders = FindDateOrders(sheet);
     private readonly CardFlags _flags = new();
+    private readonly Dictionary<string, OwnCardAnswer> _known = ReadKnown(sheet, own);
+    private readonly HashSet<string> _blockedDrivers = [.. own.ListBlockedDrivers()];
     private long _count = own.Count;
 
     public List<CardDetails> Changes { get; } = [];
 
-    public OwnCardAnswer? Find(SheetCell id) =>
-        own.List(CardFilter.OfId(ReadId(id)), 0, 1, showsIds: true).SingleOrDefault();
+    public OwnCardAnswer? Find(SheetCell id) => _known.GetValueOrDefault(ReadId(id));
 
     /// <summary>Reads a row's card, and describes it. Returns null if it has none.</summary>
     /// <remarks>The driver is null if the row's ID has a problem.</remarks>
@@ -63,9 +64,13 @@ internal sealed class SheetCards(
             ExpiresAt = expiresAt ?? stored.ExpiresAt,
             IsBlocked = isBlocked || stored.IsBlocked,
         };
-        if (driver is not null && known?.Driver is null && !wanted.IsBlocked)
+        if (driver is not null && known?.Driver is null && !wanted.IsBlocked
+            && _blockedDrivers.Contains(driver))
         {
-            CheckBlockedDriver(cell, driver);
+            report.Warn(
+                cell.Line,
+                "All cards of this driver are blocked, but this new one works at once.",
+                "Todos os cartões deste motorista estão bloqueados, mas o novo já vai funcionar.");
         }
 
         if (report.Count("CARDS", known is null, wanted != stored))
@@ -74,6 +79,16 @@ internal sealed class SheetCards(
         }
 
         return Describe(wanted);
+    }
+
+    /// <summary>Reads all cards that the rows can mean in one query.</summary>
+    private static Dictionary<string, OwnCardAnswer> ReadKnown(Sheet sheet, OwnCards own)
+    {
+        IEnumerable<string> ids = sheet.Rows
+            .Select(row => CardId.Normalize(row[DriverColumns.Card].Value)).OfType<string>()
+            .SelectMany(id => SheetReport.WithZeros(id).Append(id));
+        return own.List(CardFilter.OfIds(ids), 0, int.MaxValue, showsIds: true)
+            .ToDictionary(each => each.Id);
     }
 
     private static string ReadId(SheetCell cell) => cell.Parse(
@@ -114,18 +129,6 @@ internal sealed class SheetCards(
                    CardColumns.ToIsoDate(date, order), CultureInfo.InvariantCulture, out _)),
         ];
         return Array.Find(possible, orders => orders.Length == 1) ?? both;
-    }
-
-    private void CheckBlockedDriver(SheetCell cell, string driver)
-    {
-        if (own.List(CardFilter.OfDriver(driver), 0, int.MaxValue, false) is [_, ..] others
-            && others.TrueForAll(each => each.BlockedAt is not null))
-        {
-            report.Warn(
-                cell.Line,
-                "All cards of this driver are blocked, but this new one works at once.",
-                "Todos os cartões deste motorista estão bloqueados, mas o novo já vai funcionar.");
-        }
     }
 
     private long? ReadExpiry(SheetCell cell)
@@ -174,7 +177,7 @@ internal sealed class SheetCards(
             return;
         }
 
-        report.CheckZeros(cell, id, x => own.List(CardFilter.OfId(x), 0, 1, false).Count > 0);
+        report.CheckZeros(cell, id, _known.ContainsKey);
         if (id.Length is < 8 or 13 && id.All(char.IsAsciiDigit))
         {
             report.Warn(
@@ -188,7 +191,7 @@ internal sealed class SheetCards(
     {
         string? lastDay = card.ExpiresAt is { } ms
             ? TimeZoneInfo.ConvertTime(DateTimeOffset.FromUnixTimeMilliseconds(ms - 1), zone)
-                .ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
+                .ToString(report.Language["d MMM yyyy", "dd/MM/yyyy"], CultureInfo.InvariantCulture)
             : null;
         string?[] parts =
         [

@@ -9,6 +9,8 @@ namespace Tomada.Node.Control.Sheets;
 /// <summary>Collects the changes and problems of a spreadsheet for its preview.</summary>
 internal sealed class SheetReport(Sheet sheet, Language t)
 {
+    private const int ZerosMax = 6;
+
     private readonly List<InvalidCellException> _problems = [.. sheet.Problems];
     private readonly List<(string Kind, bool IsNew, bool Differs)> _records = [];
     private readonly List<SheetRowAnswer> _rows = [];
@@ -80,13 +82,17 @@ internal sealed class SheetReport(Sheet sheet, Language t)
             t[$"'{value}' is read as {meaning}.", $"'{value}' é lido como {meaning}."], true));
     }
 
+    /// <summary>Lists what an ID may have been before a spreadsheet dropped its leading zeros.
+    /// </summary>
+    public static IEnumerable<string> WithZeros(string id) => id.All(char.IsAsciiDigit)
+        ? Enumerable.Range(1, ZerosMax).Select(count => new string('0', count) + id)
+        : [];
+
     /// <summary>Warns if a new ID is a known one whose leading zeros a spreadsheet has dropped.
     /// </summary>
     public void CheckZeros(SheetCell cell, string id, Func<string, bool> isKnown)
     {
-        const int ZerosMax = 6;
-        if (id.All(char.IsAsciiDigit)
-            && Enumerable.Range(1, ZerosMax).Any(n => isKnown(new string('0', n) + id)))
+        if (WithZeros(id).Any(isKnown))
         {
             Warn(
                 cell.Line,
