@@ -1,6 +1,7 @@
 using System.Globalization;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Sheets;
 
@@ -33,10 +34,11 @@ internal sealed class SheetConnector(SheetReport report)
         is ConnectorStandard.Iec62196T2Combo or ConnectorStandard.Iec62196T1Combo
         or ConnectorStandard.Chademo or ConnectorStandard.GbtDc;
 
-    public static string Describe(Connector connector) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{NameOf(connector.Standard)} ({NameOf(connector.PowerType)}, "
-        + $"{connector.MaxPowerW / 1_000m} kW)");
+    public static string Describe(Connector connector, Language t) =>
+        $"{NameOf(connector.Standard, t)} ({NameOf(connector.PowerType, t)}, "
+        + (connector.MaxPowerW / 1_000m).ToString(CultureInfo.InvariantCulture)
+            .Replace(".", t[".", ","], StringComparison.Ordinal)
+        + " kW)";
 
     /// <summary>Returns null if the row names no plug.</summary>
     public ConnectorStandard? ReadPlug(SheetRow row, PutLocation at)
@@ -67,10 +69,10 @@ internal sealed class SheetConnector(SheetReport report)
         }
 
         string key = cell.Key.Replace("tipo", "type", StringComparison.Ordinal);
-        if (key != SheetColumn.KeyOf(NameOf(standard))
+        if (key != SheetColumn.KeyOf(NameOf(standard, Language.English))
             && key != SheetColumn.KeyOf(ConnectorStandards.OcpiName(standard)))
         {
-            report.Explain(cell, NameOf(standard));
+            report.Explain(cell, NameOf(standard, report.Language));
         }
 
         return standard;
@@ -133,15 +135,18 @@ internal sealed class SheetConnector(SheetReport report)
         "This is too much for this AC plug. Enter the power in kW, or correct the plug.",
         "Isso é demais para este plugue AC. Informe a potência em kW ou corrija o plugue.");
 
-    private static string NameOf(PowerType type) => type switch
+    private static string NameOf(PowerType type, Language t) => type switch
     {
-        PowerType.Ac1Phase => "AC1",
-        PowerType.Ac3Phase => "AC3",
-        _ => ConnectorStandards.OcpiName(type),
+        PowerType.Dc => t["DC", "CC"],
+        PowerType.Ac1Phase => t["single-phase AC", "CA monofásica"],
+        PowerType.Ac3Phase => t["three-phase AC", "CA trifásica"],
+        _ => t["two-phase AC", "CA bifásica"],
     };
 
-    private static string NameOf(ConnectorStandard standard) =>
-        s_usual.GetValueOrDefault(standard) ?? ConnectorStandards.OcpiName(standard);
+    private static string NameOf(ConnectorStandard standard, Language t) =>
+        (s_usual.GetValueOrDefault(standard) ?? ConnectorStandards.OcpiName(standard))
+        .Replace("Type", t["Type", "Tipo"], StringComparison.Ordinal)
+        .Replace("DOMESTIC_", t["Domestic ", "Doméstica "], StringComparison.Ordinal);
 
     private static int? ReadWatts(SheetCell cell) => cell.Value is ['1', '.' or ',', _, '0', '0']
         ? throw cell.Invalid(

@@ -78,10 +78,11 @@ internal sealed class StationSheet
         }
     }
 
-    private static string Describe(PutEvse evse) =>
+    private string Describe(PutEvse evse) =>
         $"{evse.Label ?? evse.Evse.Name} · "
-        + $"{string.Join(", ", evse.Connectors.Select(SheetConnector.Describe))} · "
-        + evse.Tariff.Name;
+        + string.Join(
+            ", ", evse.Connectors.Select(each => SheetConnector.Describe(each, _report.Language)))
+        + $" · {evse.Tariff.Name}";
 
     private void Read(SheetRow[] rows)
     {

@@ -383,7 +383,7 @@ public sealed class SpreadsheetTests : IAsyncLifetime
         SheetPreviewAnswer preview = await PreviewAsync(Export);
         Assert.Empty(preview.OtherColumns);
         Assert.Equal(
-            "Card 04A22B7A · 1001 · until 2035-12-31 · blocked", preview.Rows[0].Details[0]);
+            "Card 04A22B7A · 1001 · until 31 Dec 2035 · blocked", preview.Rows[0].Details[0]);
 
         // A customer number is not a card.
         Assert.Equal(["ID"], (await PreviewAsync("ID,Name\n1001,Ana")).OtherColumns);
@@ -396,12 +396,12 @@ public sealed class SpreadsheetTests : IAsyncLifetime
     {
         (string Plug, string Kw, string Meaning)[] cells =
         [
-            ("Industrial", "3.68", "CEE 16 A (AC1, 3.68 kW)"),
-            ("CEE Rot 11 kW", "", "CEE 3x16 A (AC3, 11 kW)"),
-            ("IEC 60309", "22", "CEE 3x32 A (AC3, 22 kW)"),
-            ("CEE red 32A", "7", "CEE 3x32 A (AC3, 7 kW)"),
-            ("CEE 7/4", "2.3", "Schuko (AC1, 2.3 kW)"),
-            ("Tomada doméstica", "2.2", "DOMESTIC_N (AC1, 2.2 kW)"),
+            ("Industrial", "3.68", "CEE 16 A (single-phase AC, 3.68 kW)"),
+            ("CEE Rot 11 kW", "", "CEE 3x16 A (three-phase AC, 11 kW)"),
+            ("IEC 60309", "22", "CEE 3x32 A (three-phase AC, 22 kW)"),
+            ("CEE red 32A", "7", "CEE 3x32 A (three-phase AC, 7 kW)"),
+            ("CEE 7/4", "2.3", "Schuko (single-phase AC, 2.3 kW)"),
+            ("Tomada doméstica", "2.2", "Domestic N (single-phase AC, 2.2 kW)"),
         ];
         foreach ((string plug, string kw, string meaning) in cells)
         {
@@ -559,6 +559,52 @@ public sealed class SpreadsheetTests : IAsyncLifetime
         Assert.StartsWith("Row 2:", await WarningAsync(Header + "42,Bia,,", "same one"));
         Assert.StartsWith("Row 2:", await WarningAsync(Header + "x,Caio,123456,no", "same one"));
         Assert.Equal("0042", Assert.Single((await SearchAsync("****7a")).Cards).Driver);
+    }
+
+    [Fact]
+    public async Task A_known_card_is_found_whatever_characters_its_ID_has()
+    {
+        const string File = "Driver ID,Name,Card\nana,Ana,\"a\"\"b\\c+d'1\"";
+        await ImportAsync(File);
+
+        Assert.Equal("", await ChangesAsync(File));
+    }
+
+    [Theory]
+    [InlineData(Stations, "Tipo 2 (CA monofásica, 7,4 kW)")]
+    [InlineData(Stations, "CCS2 (CC, 60 kW)")]
+    [InlineData(Drivers, "até 01/02/2099")]
+    public async Task A_preview_is_in_the_language_of_its_reader(string file, string text)
+    {
+        using HttpRequestMessage request = new(HttpMethod.Post, "/control/v1/spreadsheets/preview");
+        request.Content = new StringContent(file);
+        request.Headers.AcceptLanguage.ParseAdd("pt-BR");
+
+        using HttpResponseMessage response = await _node.SendAsync(request);
+
+        SheetPreviewAnswer preview = JsonSerializer.Deserialize(
+            await response.Content.ReadAsStringAsync(Stop),
+            ControlJson.Default.SheetPreviewAnswer)!;
+        Assert.Contains(text, string.Concat(preview.Rows.SelectMany(each => each.Details)));
+    }
+
+    [Fact]
+    public async Task The_search_finds_an_EVSE_by_its_address_and_by_its_official_ID()
+    {
+        await ImportAsync(Columns + $"""
+            A,{Mall},1,CCS2,60,BR*ABC*E77
+            B,Beach,Rua Chile 5,Salvador,-12.9,-38.4,1,CCS2,60,garage
+            """);
+
+        Assert.Equal("B", await FindAsync("rua chile 5, salvador"));
+        Assert.Equal("A", await FindAsync("br*abc*e77"));
+        Assert.Equal("B", await FindAsync("BR*AAA*EGARAGE"));
+
+        // Partners know this EVSE only by its own official ID.
+        Assert.Equal("B", await FindAsync("BR*AAA*E"));
+
+        async Task<string> FindAsync(string text) =>
+            string.Concat((await SearchAsync(text)).Evses.Select(each => each.Station));
     }
 
     [Fact]
