@@ -572,6 +572,20 @@ newNetwork('Aratu')('staff lose no secret, repeat no action, and change a payer 
     await glance(page, 'a corrected session');
   });
 
+  await test.step('a card is found as the pages print it', async () => {
+    const session = await page.evaluate(() => location.hash);
+    await open(page, '#/search');
+    await page.getByLabel(/^Driver, card/).fill('Card 1002');
+    await expect(main.getByRole('link')).toHaveText(['1002']);
+    await open(page, '#/sessions');
+    await expect(main.getByRole('row', { name: /Bia/ })).toContainText('Written off');
+    await main.getByRole('searchbox').fill('Card 1002');
+    await expect(main.getByRole('row', { name: /Bia/ })).toHaveCount(0);
+    await expect(main.getByRole('row', { name: /Caio/ })).toContainText('Completed');
+    await glance(page, 'the sessions of a card');
+    await open(page, session);
+  });
+
   await test.step('a double tap confirms nothing', async () => {
     await button(page, 'Write off').click();
     await page.getByRole('dialog').getByRole('button', { name: 'Write off' }).dispatchEvent('click', { detail: 2 });

@@ -16,6 +16,7 @@
   import { isGuest } from '../ocpi/model';
   import SheetChoice from '../parts/SheetChoice.svelte';
   import { sheetQuery } from '../parts/sheetForm';
+  import { withoutKind } from '../search/typed';
   import { cash, control, dated, facts, language, ledgerMs, named } from '../world';
   import Driver from './Driver.svelte';
   import {
@@ -44,7 +45,7 @@
   }).toString());
   const filter = $derived(new URLSearchParams({
     ...(direction === 'drivers' ? { ownDrivers: 'true' } : direction && { direction }),
-    ...(status && { state: status }), ...(text && { text }),
+    ...(status && { state: status }), ...(text && { text: withoutKind(text) }),
   }).toString());
   /** The list, the totals and the export all send this query. */
   const query = $derived(`${scope}&${filter}`);
