@@ -48,10 +48,10 @@ export const t = texts({
   'secret.link': ['Sign-in link for {name}', 'Link de acesso de {name}'],
   'secret.invitation': ['Invitation for {name}', 'Convite para {name}'],
   'secret.webhook': ['Signing secret of the webhook', 'Segredo de assinatura do webhook'],
-  'secret.passphrase': ['Passphrase of your backups', 'Frase secreta dos seus backups'],
+  'secret.passphrase': ['Passphrase of your backups', 'Senha dos seus backups'],
   'secret.unsaved': [
-    'Save this now. You cannot get it again once you close or reload this tab.',
-    'Guarde agora. Não será possível consultar de novo depois de fechar ou recarregar esta aba.',
+    'Save this now. You cannot get it again once you close this tab.',
+    'Guarde agora. Não será possível consultar de novo depois de fechar esta aba.',
   ],
   'secret.download': ['Download passwords', 'Baixar senhas'],
   'secret.file': ['station-passwords.csv', 'senhas-das-estacoes.csv'],

@@ -3,11 +3,14 @@
   import { visible } from '../../../shared/format';
   import Copy from '../../../shared/ui/Copy.svelte';
   import { t } from '../frame.texts';
+  import { setupSecret } from '../settings/signIn';
   import CsvLink from '../setup/CsvLink.svelte';
-  import { link } from '../world';
+  import { facts } from '../world';
   import { displayed, forgetSecret, unsaved } from './secrets';
 
-  const left = $derived($link === 'signed-out' ? [] : $unsaved.filter(({ value }) => !$displayed.includes(value)));
+  // After a reload, they wait until the node has confirmed the sign-in. The set-up has none yet.
+  const isShown = $derived($setupSecret !== null || $facts !== null);
+  const left = $derived($unsaved.filter(({ value }) => isShown && !$displayed.includes(value)));
 </script>
 
 <svelte:window onbeforeunload={(event) => $unsaved.length > 0 && event.preventDefault()} />

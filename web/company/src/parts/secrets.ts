@@ -1,4 +1,4 @@
-// The secrets that the node returns only once. Each stays in memory until the user has saved it.
+// The secrets that the node returns only once. Each stays in this tab until the user has saved it.
 import { writable } from 'svelte/store';
 
 export interface Secret {
@@ -9,6 +9,25 @@ export interface Secret {
 }
 
 export const unsaved = writable<Secret[]>([]);
+
+// A phone reloads a tab without asking, so the tab's storage has a copy.
+const key = 'tomada.unsaved';
+try {
+  unsaved.set(JSON.parse(sessionStorage.getItem(key) ?? '[]') as Secret[]);
+} catch {
+  // Without storage, the browser still asks before a reload.
+}
+unsaved.subscribe((all) => {
+  try {
+    // The removal also comes first, so that a full storage keeps no secret that was saved.
+    sessionStorage.removeItem(key);
+    if (all.length > 0) {
+      sessionStorage.setItem(key, JSON.stringify(all));
+    }
+  } catch {
+    // As above.
+  }
+});
 
 /** The values that the open page displays itself. */
 export const displayed = writable<string[]>([]);
