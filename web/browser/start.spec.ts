@@ -326,3 +326,51 @@ test('a company that follows the server guide survives the loss of its disk', as
     await rm(folder, { recursive: true });
   }
 });
+
+test('a reload keeps the passphrase, and a restore says why it suspends', async ({ page, complaints }) => {
+  const folder = await mkdtemp(join(tmpdir(), 'tomada-start-'));
+  const node = await newNode(folder, 'aratu');
+  const start = () => node.startWithLink('--backup-dir', join(folder, 'backups'));
+  page.on('dialog', (asked) => void asked.accept());
+  try {
+    await page.goto(await start());
+    await page.getByLabel('Company name').fill('Aratu');
+    await page.getByLabel('Company ID').fill('br-aaa');
+    await page.getByLabel('Your username').fill('ana');
+    await page.getByLabel('Network name').fill('Nordeste');
+    await button(page, 'Create company').click();
+    const passphrase = await setting(page, 'Passphrase');
+    await expect(page).not.toHaveURL(/#setup=/);
+
+    await page.reload();
+    await expect(page.getByRole('region', { name: 'Passphrase of your backups' })).toContainText(passphrase);
+    await glance(page, 'the passphrase after a reload');
+    await button(page, 'I have saved it').click();
+    expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain(passphrase);
+
+    await expect.poll(() => readdir(join(folder, 'backups'))).toContainEqual(expect.stringMatching(/\.backup$/));
+    await page.goto('about:blank');
+    await node.kill();
+    await rm(node.company.data, { recursive: true });
+    await page.goto(await start());
+    await page.getByRole('radio', { name: /^Restore a company/ }).check();
+    await page.getByLabel('Passphrase').fill(passphrase);
+    await button(page, 'Check backups').click();
+    await expect(page.getByRole('heading', { name: 'Aratu can be restored' })).toBeVisible();
+    const age = page.getByRole('radio', { name: /^It ran longer/ });
+    if (await age.count() > 0) {
+      await age.check();
+    }
+    await button(page, 'Restore company').click();
+    await page.getByRole('link', { name: 'Open dashboard' }).click();
+    await open(page, '#/settings/restore');
+    await expect(page.getByRole('region', { name: 'Held' }))
+      .toContainText(/The restored data is from .+ A credential that you revoked could/);
+    await glance(page, 'the reason for a suspension');
+    expect(complaints.splice(0).filter((each) => !each.startsWith('Failed to load'))).toEqual([]);
+  } finally {
+    await page.goto('about:blank');
+    await node.kill();
+    await rm(folder, { recursive: true });
+  }
+});

@@ -19,6 +19,13 @@
   const ofKind = (devices: string[], kind: string) =>
     devices.filter((each) => each.startsWith(`${kind}/`)).map((each) => each.slice(kind.length + 1));
 
+  const whySuspended = $derived(({ dataAt, restoredAt, lostFiles }: Report) => {
+    const cause = lostFiles?.length ? $t('why.files', { files: lostFiles.join(', ') })
+      : dataAt === null || dataAt === restoredAt ? $t('why.unknown')
+      : $t('why.old', { time: $when(dataAt, 'full') });
+    return `${cause} ${$t('why')}`;
+  });
+
   async function confirm(chosen: Partial<Body<'/restore/confirmed'>>) {
     await control.post('/restore/confirmed', { ...nothing, ...chosen });
     report.refresh();
@@ -89,6 +96,7 @@
       </section>
       <section class="card" aria-labelledby="held">
         <h2 id="held">{$t('held')}</h2>
+        {#if devices.length + staff.length > 0 || found.areCardsSuspended}<p>{whySuspended(found)}</p>{/if}
         <ul class="rows">
           {@render linked('paused', Number(found.isPaused ?? false), '#/settings/health', 'toHealth')}
           {@render suspended('stations', stations.length, stations)}

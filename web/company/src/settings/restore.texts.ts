@@ -40,6 +40,23 @@ export const t = texts({
     + 'Confira cada CDR.',
   ],
   held: ['Held', 'Retido'],
+  'why.old': [
+    'The restored data is from {time}, and the old node may have kept running after that.',
+    'Os dados restaurados são de {time}, e o nó antigo pode ter continuado em operação depois disso.',
+  ],
+  'why.unknown': [
+    'The node cannot tell how old its data is.', 'O nó não sabe de quando são os seus dados.',
+  ],
+  'why.files': [
+    'The node found missing, damaged or replaced data in {files}.',
+    'O nó encontrou dados ausentes, danificados ou substituídos em {files}.',
+  ],
+  why: [
+    'A credential that you revoked could therefore work again, so these are suspended until you '
+    + 'confirm them.',
+    'Uma credencial revogada poderia voltar a funcionar. Por isso, estas ficam suspensas até que '
+    + 'você as confirme.',
+  ],
   stations: [
     '{n|# charging station|# charging stations} cannot log in.',
     '{n|# estação de recarga não pode|# estações de recarga não podem} se conectar.',
