@@ -70,7 +70,7 @@ internal static class DriverBillsCommand
 
         if (!bills.Complete)
         {
-            Console.Error.WriteLine(SessionText.Incomplete);
+            Console.Error.WriteLine(UnbilledNote.Incomplete);
         }
 
         if (bills.Unpriced > 0)

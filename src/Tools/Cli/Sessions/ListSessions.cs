@@ -102,7 +102,7 @@ internal static class ListSessions
             await ReadAsync(control, FilterOf(parsed, !isJson && csv is null), limit, stop);
         if (!found.Complete)
         {
-            Console.Error.WriteLine(SessionText.Incomplete);
+            Console.Error.WriteLine(UnbilledNote.Incomplete);
         }
 
         if (csv is not (null or "-"))

@@ -12,9 +12,6 @@ namespace Tomada.Cli.Sessions;
 /// <summary>Formats the sessions at a company's EVSEs.</summary>
 internal static class SessionText
 {
-    public const string Incomplete =
-        "Sales may be missing, because this node lost data. See 'tomada restore status'.";
-
     private const int ShownDigits = 10;
     private const int LabelWidth = 11;
 

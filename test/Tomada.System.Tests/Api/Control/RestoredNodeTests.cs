@@ -34,7 +34,8 @@ public sealed class RestoredNodeTests : IAsyncLifetime
             Assert.DoesNotContain("may be missing", all.Output);
         }
 
-        Assert.Contains("\"complete\": false", (await RunAsync("session", "list", "--json")).Output);
+        Ended json = await RunAsync("session", "list", "--json");
+        Assert.Contains("\"complete\": false", json.Output);
         string tomorrow = $"{DateTimeOffset.UtcNow.AddDays(1):O}"[..10];
         Assert.Empty((await RunAsync("session", "list", "--from", tomorrow)).Errors);
         Assert.Empty((await RunAsync("session", "list", "--until", "2020-01-01")).Errors);

@@ -96,9 +96,9 @@
       </section>
       <section class="card" aria-labelledby="held">
         <h2 id="held">{$t('held')}</h2>
-        {#if devices.length + staff.length > 0 || found.areCardsSuspended}<p>{whySuspended(found)}</p>{/if}
         <ul class="rows">
           {@render linked('paused', Number(found.isPaused ?? false), '#/settings/health', 'toHealth')}
+          {#if devices.length + staff.length > 0 || found.areCardsSuspended}<li>{whySuspended(found)}</li>{/if}
           {@render suspended('stations', stations.length, stations)}
           {@render suspended('cars', cars.length, cars)}
           {@render suspended('cards', Number(found.areCardsSuspended), [])}
