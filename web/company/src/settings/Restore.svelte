@@ -98,7 +98,9 @@
         <h2 id="held">{$t('held')}</h2>
         <ul class="rows">
           {@render linked('paused', Number(found.isPaused ?? false), '#/settings/health', 'toHealth')}
-          {#if devices.length + staff.length > 0 || found.areCardsSuspended}<li>{whySuspended(found)}</li>{/if}
+          {#if devices.length > 0 || staff.length > 0 || found.areCardsSuspended}
+            <li>{whySuspended(found)}</li>
+          {/if}
           {@render suspended('stations', stations.length, stations)}
           {@render suspended('cars', cars.length, cars)}
           {@render suspended('cards', Number(found.areCardsSuspended), [])}
