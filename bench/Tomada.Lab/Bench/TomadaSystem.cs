@@ -4,6 +4,7 @@ using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Scenario;
+using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Primitives;
 
@@ -69,6 +70,47 @@ internal sealed class TomadaSystem : IBenchSystem
             StartNode(company);
         }
 
+        await WaitUntilConnectedAsync(stop);
+    }
+
+    /// <summary>Starts the nodes of an earlier run. They get a new multicast group, so that they
+    /// do not meet a copy of themselves.</summary>
+    public async Task ResumeAsync(CancellationToken stop)
+    {
+        (_, MulticastConfig multicast) = LoopbackNetwork.Draw("bench", Nodes, simulated: false);
+        foreach ((int node, DemoCompany company) in _companies.Index())
+        {
+            if (!NodeConfig.TryLoadFile(company.DataDirectory, out NodeConfig? old, out var why))
+            {
+                throw UserException.Configuration(why);
+            }
+
+            Configure(node, old with { Multicast = multicast }).Save(company.DataDirectory);
+            NodeEndpoints.Remove(company.DataDirectory);
+            StartNode(company);
+        }
+
+        await WaitUntilConnectedAsync(stop);
+    }
+
+    /// <summary>Lifts the credit limit, and lets a reservation start in any minute.</summary>
+    public async Task LiftLimitsAsync(CancellationToken stop)
+    {
+        Rules rules = (await _companies[0].Control.RulesAsync(stop)).Rules;
+        SetRules vote = new(rules with
+        {
+            Version = rules.Version + 1,
+            GridMs = 60_000,
+            CreditLimit = Money.AmountMax,
+        });
+        foreach (DemoCompany company in _companies.Take((Nodes / 2) + 1))
+        {
+            await company.SubmitAsync(vote, stop);
+        }
+    }
+
+    private async Task WaitUntilConnectedAsync(CancellationToken stop)
+    {
         foreach (DemoCompany company in _companies)
         {
             await UntilAsync(

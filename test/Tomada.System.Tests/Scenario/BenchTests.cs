@@ -122,6 +122,19 @@ public sealed class BenchTests(OutsideNetwork network)
         Assert.Equal(0, results["wrong-totals"]);
     }
 
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task Every_call_of_the_operations_bench_succeeds_on_a_small_month()
+    {
+        CheckLevel.RequireLong();
+        string file = Path.Combine(network.NewFolder(), "bench.json");
+        Ended ended = await OutsideProcess.RunAsync(
+            TestContext.Current.CancellationToken, "bench", "sessions", "--operations", "--month",
+            "3000", "--rounds", "1", "--limit", "3600", "--json", file);
+
+        Assert.True(ended.ExitCode == 0, ended.ToString());
+        Assert.Contains("GET session-history text=nowhere", ReadResults(file));
+    }
+
     internal static Dictionary<string, double> ReadResults(string file) =>
         JsonNode.Parse(File.ReadAllText(file))!["results"]!.AsArray()
             .ToDictionary(each => (string)each!["id"]!, each => (double)each!["measured"]!);

@@ -12,12 +12,17 @@ internal sealed class GatewayFleet(TomadaSystem system, DemoCompany cpo) : OcppF
     public IPEndPoint Listen { get; } = Ports.ReserveAddress();
 
     /// <summary>Publishes and ages the stations. The gateway starts when its file exists.</summary>
-    public async Task AddAsync(int count, int agedTransactions, CancellationToken stop)
+    /// <param name="count">The stations at the gateway.</param>
+    /// <param name="agedTransactions">The earlier transactions of each.</param>
+    /// <param name="stop">Cancels the work.</param>
+    /// <param name="total">If it is higher, further stations are enrolled for MQTT.</param>
+    public async Task AddAsync(
+        int count, int agedTransactions, CancellationToken stop, int total = 0)
     {
         BenchRun.Say($"{cpo.Id}: adding {count} stations with {agedTransactions} transactions");
         string folder = Path.GetDirectoryName(GatewayFile.PathOf(cpo.DataDirectory))!;
         StationConfig[] all = await BenchStations.PublishAsync(
-            cpo, count, name => Gateway.FolderOf(folder, name), stop);
+            cpo, count, name => Gateway.FolderOf(folder, name), stop, total);
         foreach (StationConfig each in all)
         {
             stop.ThrowIfCancellationRequested();
@@ -30,12 +35,14 @@ internal sealed class GatewayFleet(TomadaSystem system, DemoCompany cpo) : OcppF
                 each.Id, each.Id, each.Secret,
                 [new(each.Evses[0].Id, each.Evses[0].PowerMaxW, [1])],
                 ChargerPassword.HashOf(each.Id)))]);
-        Start(
-            all.Select(each => new OcppStation(
-                new Uri($"ws://{Listen}/ocpp"), each.Evses[0].Id,
-                agedTransactions * AgedStation.SessionWh)),
-            OcppLimits.HeartbeatInterval);
+        Use(count, agedTransactions * AgedStation.SessionWh);
     }
+
+    /// <summary>Simulates the first stations that the gateway has.</summary>
+    public void Use(int count, long meterWh) => Start(
+        Enumerable.Range(0, count).Select(each => new OcppStation(
+            new Uri($"ws://{Listen}/ocpp"), BenchStations.EvseOf(cpo.Id, each), meterWh)),
+        OcppLimits.HeartbeatInterval);
 
     /// <summary>Connects the first stations, and waits until the node shows them.</summary>
     public async Task ConnectAsync(int count, CancellationToken stop)

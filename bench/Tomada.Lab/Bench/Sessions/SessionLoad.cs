@@ -1,12 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.WebSockets;
-using System.Text;
-using Tomada.Api.Control;
 using Tomada.Common;
-using Tomada.Ledger;
 using Tomada.OcpiSimulator;
-using Tomada.Primitives;
 using Tomada.Testing.Nodes;
 
 namespace Tomada.Lab.Bench.Sessions;
@@ -21,9 +17,6 @@ internal sealed record DriverWait(SessionKind Kind, DateTimeOffset From, DateTim
 internal sealed class SessionLoad(
     SessionsOptions options, OcppFleet stations, SessionsNetwork? network)
 {
-    private const int WindowMinutes = 60;
-
-    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan s_walk = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_leave = TimeSpan.FromSeconds(3);
 
@@ -144,9 +137,9 @@ internal sealed class SessionLoad(
     private async Task TravelAsync(OcppStation station, SessionPlan plan, CancellationToken stop)
     {
         string code = OcppCharger.NewCode();
-        TripState? state =
-            await TimeAsync(SessionKind.Reserved, () => ReserveAsync(station.Evse, code, stop));
-        Require(state == TripState.Confirmed, $"The trip is {state}.");
+        await TimeAsync(
+            SessionKind.Reserved,
+            () => BenchTrip.ReserveAsync(Network.Emsp, station.Evse, code, stop));
         do
         {
             // The station gets the code's hash after the confirmation.
@@ -159,37 +152,6 @@ internal sealed class SessionLoad(
 
         // The window is taken until the session's end is in a block.
         await Task.Delay(s_leave, stop);
-    }
-
-    private async Task<TripState?> ReserveAsync(EvseId evse, string code, CancellationToken stop)
-    {
-        SubmitAnswer held;
-        ProposeTrip proposal;
-        do
-        {
-            // The ledger rejects a proposal whose minute has ended before its block.
-            proposal = Propose();
-            held = await Network.Emsp.Control.SubmitAsync(proposal, stop);
-        }
-        while (held.Outcome != nameof(OutcomeCode.Applied)
-            && proposal.Legs[0].Window != Propose().Legs[0].Window);
-
-        Require(held.Outcome == nameof(OutcomeCode.Applied), $"The trip got {held.Outcome}.");
-        TripState? state;
-        do
-        {
-            await Task.Delay(s_poll, stop);
-            state = await TripSystem.StateAsync(Network.Emsp, new(Digest.Parse(held.Id)), stop);
-        }
-        while (state is null or TripState.Held);
-
-        return state;
-
-        ProposeTrip Propose() =>
-            OcppCharger.TripNow(evse, BenchStations.Tariff.Hash(), code, WindowMinutes) with
-            {
-                Driver = Digest.Of(Encoding.ASCII.GetBytes(code)),
-            };
     }
 
     private async Task<T> TimeAsync<T>(SessionKind kind, Func<Task<T>> decide)

@@ -1,11 +1,7 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Http.Headers;
-using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Scenario;
 using Tomada.Ledger;
-using Tomada.Primitives;
 
 namespace Tomada.Lab.Bench.Sessions;
 
@@ -15,9 +11,7 @@ internal sealed class SessionsBench(SessionsNetwork network, SessionsOptions opt
 {
     private const double CardMsMax = 300;
     private const double ReservationMsMax = 2_000;
-    private const double PageMsMax = 1_000;
     private const double ReadySecondsMax = 10;
-    private const int PageRuns = 5;
 
     public static async Task<List<Criterion>> RunAsync(
         SessionsOptions options, FileInfo? program, string folder, CancellationToken stop)
@@ -26,7 +20,6 @@ internal sealed class SessionsBench(SessionsNetwork network, SessionsOptions opt
         await network.StartAsync(stop);
         SessionsBench bench = new(network, options);
         await bench.MeasureLoadAsync(stop);
-        await bench.TimePagesAsync(stop);
         try
         {
             await bench.TimeRestartsAsync(stop);
@@ -95,56 +88,6 @@ internal sealed class SessionsBench(SessionsNetwork network, SessionsOptions opt
         Results.Add(Criterion.Exactly("wrong-totals", wrong.Count, 0, "CDRs", "at any node"));
         return atNodes[0];
     }
-
-    private async Task TimePagesAsync(CancellationToken stop)
-    {
-        BenchRun.Say("Timing the staff pages");
-        string old = $"?until={new Timestamp(Now.AddDays(-300).ToUnixTimeMilliseconds())}";
-        string day = $"&from={new Timestamp(Now.AddDays(-301).ToUnixTimeMilliseconds())}";
-        string[] both =
-        [
-            "overview", "money", "cdrs", "session-history", "session-history?limit=100",
-            $"session-history{old}&limit=100", $"session-history/totals{old}{day}",
-        ];
-        await TimePagesAsync(
-            "cpo", network.OcppCpo,
-            [.. both, "cpo-sessions", $"cpo-sessions{old}", "evses", "ocpp/chargers"], stop);
-        await TimePagesAsync(
-            "emsp", network.Emsp, [.. both, "driver-sessions", $"driver-sessions{old}"], stop);
-    }
-
-    private async Task TimePagesAsync(
-        string role, DemoCompany company, string[] pages, CancellationToken stop)
-    {
-        using HttpClient http = new() { Timeout = Timeout.InfiniteTimeSpan };
-        http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
-            "Bearer", ControlToken.LoadOrCreate(company.DataDirectory));
-        foreach (string page in pages)
-        {
-            Uri address = new($"http://{company.Endpoints.Control}/control/v1/{page}");
-            Latencies times = new();
-            try
-            {
-                while (times.Count < PageRuns)
-                {
-                    await times.MeasureAsync(() => http.GetByteArrayAsync(address, stop));
-                }
-
-                string name = string.Join('-', page.Split('?', '/', '&').Select(NameOf));
-                Add($"page-{role}-{name}", times.Percentile(50), "ms", PageMsMax);
-            }
-            catch (HttpRequestException failed)
-            {
-                BenchRun.Say($"Cannot time {address}: {failed.Message}");
-                if (failed.StatusCode == HttpStatusCode.InternalServerError)
-                {
-                    Results.Add(Criterion.Exactly($"failed-{role}-{page}", 1, 0, "pages", ""));
-                }
-            }
-        }
-    }
-
-    private static string NameOf(string part) => part.Split('=')[0];
 
     private async Task TimeRestartsAsync(CancellationToken stop)
     {

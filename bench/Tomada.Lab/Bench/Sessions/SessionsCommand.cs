@@ -2,6 +2,7 @@ using System.CommandLine;
 using Spectre.Console;
 using Tomada.Common;
 using Tomada.Demo.Scenario;
+using Tomada.Lab.Bench.Operations;
 using Tomada.Ocpp;
 
 namespace Tomada.Lab.Bench.Sessions;
@@ -52,6 +53,7 @@ internal sealed class SessionsCommand
         new("--keep") { Description = "Keep the data and logs, and print their path." };
 
     private readonly CentralSystemOptions _central = new();
+    private readonly OperationOptions _operations = new();
 
     public static Command Create() => new SessionsCommand().Build();
 
@@ -68,15 +70,22 @@ internal sealed class SessionsCommand
         Command command = new(
             "sessions",
             "Measure whole OCPP, OCPI and reserved sessions, and check their totals.\n\n"
-            + CentralSystemOptions.Help)
+            + $"{OperationOptions.Help}\n\n{CentralSystemOptions.Help}")
         {
             _rate, _seconds, _warmup, _ocpp, _reserved, _minute, _otherReadings, _stations,
             _agedTransactions, _agedSessions, _program, _baseline, _json, _keep,
             _central.Url, _central.Processes, _central.Heartbeat,
         };
+        _operations.AddTo(command, shared: [_program, _baseline, _json, _keep]);
         command.Validators.Add(result => _central.Validate(result, _ocpp, _program, _baseline));
         command.SetAction((parsed, stop) =>
         {
+            if (_operations.Read(parsed) is { } bench)
+            {
+                return BenchRun.InFolderAsync(
+                    parsed.GetValue(_keep), folder => TimeAsync(parsed, bench, folder, stop), stop);
+            }
+
             SessionsOptions options = Read(parsed);
             if (_central.Read(parsed) is { } central)
             {
@@ -132,6 +141,14 @@ internal sealed class SessionsCommand
         return exitCode;
     }
 
+    private async Task<int> TimeAsync(
+        ParseResult parsed, OperationsBench bench, string folder, CancellationToken stop)
+    {
+        List<Criterion> results = await bench.RunAsync(
+            folder, parsed.GetValue(_program), parsed.GetValue(_baseline), stop);
+        return Finish(parsed, results);
+    }
+
     private async Task<int> MeasureAsync(
         ParseResult parsed, CentralSystemBench bench, CancellationToken stop) =>
         Report(parsed, await bench.RunAsync(stop));
@@ -139,11 +156,17 @@ internal sealed class SessionsCommand
     /// <summary>Prints the results, and returns the exit code.</summary>
     private int Report(ParseResult parsed, List<Criterion> results)
     {
-        bool hasPassed = !results.Exists(each => each.FailsRun);
-        BenchRun.Say(BenchReport.Machine());
         BenchReport.PrintCriteria(
             AnsiConsole.Console, results, showsAll: true,
             parsed.GetValue(_central.Url)?.Authority ?? "Tomada");
+        return Finish(parsed, results);
+    }
+
+    /// <summary>Writes the results to their file, and returns the exit code.</summary>
+    private int Finish(ParseResult parsed, List<Criterion> results)
+    {
+        bool hasPassed = !results.Exists(each => each.FailsRun);
+        BenchRun.Say(BenchReport.Machine());
         if (parsed.GetValue(_json) is { } json)
         {
             CriteriaFile.Write(json.FullName, results, hasPassed, "bench sessions");

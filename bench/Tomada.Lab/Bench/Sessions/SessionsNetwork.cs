@@ -5,7 +5,6 @@ using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.OcpiSimulator;
-using Tomada.Primitives;
 using Tomada.Testing.Nodes;
 
 namespace Tomada.Lab.Bench.Sessions;
@@ -61,7 +60,7 @@ internal sealed class SessionsNetwork : IAsyncDisposable
     public async Task StartAsync(CancellationToken stop)
     {
         await BenchRun.StartAsync(System, stop);
-        await SetRulesAsync(stop);
+        await System.LiftLimitsAsync(stop);
         await ShareCardsAsync(stop);
         await CardStations.AddAsync(_options.Stations, _options.AgedTransactions, stop);
         await ChargeModelAsync(stop);
@@ -138,20 +137,6 @@ internal sealed class SessionsNetwork : IAsyncDisposable
         OcpiNode => config with { Ocpp = new(ReservedStations.Listen) },
         _ => config,
     };
-
-    /// <summary>Lifts the credit limit, and lets a reservation start in any minute.</summary>
-    private async Task SetRulesAsync(CancellationToken stop)
-    {
-        Rules rules = (await Emsp.Control.RulesAsync(stop)).Rules;
-        SetRules vote = new(rules with
-        {
-            Version = rules.Version + 1,
-            GridMs = 60_000,
-            CreditLimit = Money.AmountMax,
-        });
-        await Emsp.SubmitAsync(vote, stop);
-        await OcppCpo.SubmitAsync(vote, stop);
-    }
 
     private async Task ShareCardsAsync(CancellationToken stop)
     {
