@@ -42,7 +42,8 @@ internal static class BenchStations
         await Parallel.ForAsync(0, total, parallel, async (i, ct) =>
         {
             EvseId evse = EvseOf(cpo.Id, i);
-            string folder = i < count ? Directory.CreateDirectory(folderOf(evse.Name)).FullName : "";
+            string folder =
+                i < count ? Directory.CreateDirectory(folderOf(evse.Name)).FullName : "";
             using StationKey? key = i < count ? StationKey.LoadOrCreate(folder) : null;
             PublicKey signer = key?.Public ?? new(Digest.Of(BitConverter.GetBytes(i)));
             Connector connector = new(1, ConnectorStandard.Iec62196T2Combo, PowerType.Dc, PowerW);

@@ -51,8 +51,6 @@ internal sealed partial class CallPlan
     /// </summary>
     public List<string> Gaps { get; }
 
-    public static CallPlan Load() => Load(Operation.ListAll());
-
     public static CallPlan Load(List<Operation> operations) => new(
         operations, Operation.ReadResource("calls.txt"), Operation.ReadResource("filters.txt"),
         Operation.ReadResource("untimed.txt"));

@@ -47,7 +47,6 @@ internal sealed class CallTimer(MonthNetwork network, TimingRules rules)
     private const int FailureShownMax = 300;
 
     private static readonly TimeSpan s_sample = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan s_restMax = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<Call, Timing> _timings = [];
     private readonly Facts _facts = new(network);
@@ -63,7 +62,7 @@ internal sealed class CallTimer(MonthNetwork network, TimingRules rules)
         await caller.ConnectAsync(stop);
         for (int round = 0; round < rules.Rounds; round++)
         {
-            await network.WaitUntilIdleAsync(s_restMax, stop);
+            await network.WaitUntilIdleAsync(stop);
             BenchRun.Say($"Round {round + 1} of {rules.Rounds}");
             _facts.StartRound(round + 1);
             foreach (Call call in calls.Where(each => IsDue(each, round)))
@@ -71,6 +70,15 @@ internal sealed class CallTimer(MonthNetwork network, TimingRules rules)
                 Timing timing = _facts.FindMissing(call) is { } missing
                     ? new(0, $"no response has supplied ${missing}")
                     : await TimeAsync(caller, call, stop);
+
+                if (timing.Failure is { } why && round == 0)
+                {
+                    BenchRun.Say($"Failed: {call.Label}: {why}");
+                }
+                else if (timing.Ms > RepeatedMsMax)
+                {
+                    BenchRun.Say($"Slow: {call.Label}: {timing.Ms:0} ms, {timing.CpuMs:0} of CPU");
+                }
 
                 // Some changes are possible only once.
                 if (_timings.GetValueOrDefault(call) is not { Failure: null } best
@@ -135,10 +143,9 @@ internal sealed class CallTimer(MonthNetwork network, TimingRules rules)
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
             Timing timing = Measure() with { IsOverLimit = true };
-            BenchRun.Say($"Over the limit: {call.Label}");
 
             // The node may still work on it, which would slow the next calls.
-            await network.WaitUntilIdleAsync(s_restMax, stop);
+            await network.WaitUntilIdleAsync(stop);
             return timing;
         }
         catch (HttpRequestException broken)

@@ -89,7 +89,7 @@ internal sealed class Caller(MonthNetwork network, Facts facts) : IAsyncDisposab
     private async Task<Response> PublishAsync(Call call, CancellationToken stop)
     {
         RequestOp op = Enum.GetValues<RequestOp>()
-            .Single(each => DeviceContract.Of(new UpTopic.Request(each)).Name == call.Operation.Path);
+            .Single(x => DeviceContract.Of(new UpTopic.Request(x)).Name == call.Operation.Path);
         Type body = DeviceContract.Of(new UpTopic.Request(op)).GetType().GenericTypeArguments[0];
         Reply reply = await (Task<Reply>)typeof(Caller)
             .GetMethod(nameof(AskAsync), BindingFlags.NonPublic | BindingFlags.Static)!

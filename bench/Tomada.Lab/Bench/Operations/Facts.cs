@@ -26,13 +26,12 @@ internal sealed partial class Facts(MonthNetwork network)
         [
             ("round", round),
             ("month", today.ToString("yyyy-MM", CultureInfo.InvariantCulture)),
-            ("weekAgo", now.Plus(Hours(-7 * 24))), ("weekAgoMs", now.Plus(Hours(-7 * 24)).UnixMs),
-            ("tomorrow", now.Plus(Hours(24))), ("tomorrowMs", now.Plus(Hours(24)).UnixMs),
+            ("weekAgo", now.Plus(Hours(-7 * 24))), ("tomorrow", now.Plus(Hours(24))),
             ("start", start), ("end", start.Plus(Hours(0.5))), ("later", start.Plus(Hours(1))),
             ("tariff", BenchStations.Tariff.Hash()), ("nothing", Digest.Of("nothing"u8)),
             ("knownCard", network.Own.CardOf(2)), ("newCard", CardsBench.IdOf(-2 - round)),
         ];
-        Array.ForEach(all, each => _values[each.Name] = FormattableString.Invariant($"{each.Value}"));
+        Array.ForEach(all, x => _values[x.Name] = FormattableString.Invariant($"{x.Value}"));
 
         static TimeSpan Hours(double hours) => TimeSpan.FromHours(hours);
     }
@@ -64,7 +63,7 @@ internal sealed partial class Facts(MonthNetwork network)
             {
                 _values[capture[0]] = Encoding.UTF8.GetString(response);
             }
-            else if (capture[1].Split('.').Aggregate(json, Step) is { } found)
+            else if (Find(json, capture[1].Split('.')) is { } found)
             {
                 _values[capture[0]] = $"{found}";
             }
@@ -73,9 +72,15 @@ internal sealed partial class Facts(MonthNetwork network)
         static bool IsCursor(Parameter each) => each.Name is "before" or "after" or "page";
     }
 
-    private static JsonNode? Step(JsonNode? from, string key) => from is JsonArray list
-        ? list.ElementAtOrDefault(int.Parse(key, CultureInfo.InvariantCulture))
-        : from?[key];
+    private static JsonNode? Find(JsonNode? from, string[] path) => (from, path) switch
+    {
+        (null, _) or (_, []) => from,
+        (JsonArray list, ["?", .. var rest]) =>
+            list.Select(each => Find(each, rest)).FirstOrDefault(each => each is not null),
+        (JsonArray list, [var index, .. var rest]) =>
+            Find(list.ElementAtOrDefault(int.Parse(index, CultureInfo.InvariantCulture)), rest),
+        _ => Find(from[path[0]], path[1..]),
+    };
 
     [GeneratedRegex(@"\$([a-zA-Z]+)")]
     private static partial Regex Name();

@@ -27,8 +27,6 @@ internal sealed class MonthData(string folder, MonthSize size, FileInfo? program
     private static readonly string[] s_lastNames =
         ["Silva", "Souza", "Lima", "Araújo", "Costa", "Gomes", "Ribeiro", "Conceição", "Melo"];
 
-    private static readonly TimeSpan s_bookingMax = TimeSpan.FromMinutes(10);
-
     private readonly Random _random = new(seed);
 
     /// <summary>Returns the size of a folder's data, or null if it has none or only a part.
@@ -132,7 +130,14 @@ internal sealed class MonthData(string folder, MonthSize size, FileInfo? program
             "the period to be netted",
             async () => (await network.Own.Company.Control.MoneyAsync(stop)).Unpaid.Length > 0,
             stop);
-        await network.WaitUntilIdleAsync(s_bookingMax, stop);
+
+        // A node books everything before it writes any file of its journal.
+        foreach (MonthSide side in network.Sides)
+        {
+            using HttpResponseMessage file = await side.Http.SendAsync(
+                HttpMethod.Get, "journal/file?month=2019-01&draft=true", null, stop);
+            file.EnsureSuccessStatusCode();
+        }
     }
 
     private async Task AddDriversAsync(MonthNetwork network, MonthSide side, CancellationToken stop)

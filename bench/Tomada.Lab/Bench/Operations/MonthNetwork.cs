@@ -11,6 +11,7 @@ internal sealed class MonthNetwork : IAsyncDisposable
     private const double IdleCores = 0.15;
 
     private static readonly TimeSpan s_idleWindow = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_idleWaitMax = TimeSpan.FromMinutes(10);
 
     public MonthNetwork(string folder, MonthSize size, FileInfo? program)
     {
@@ -45,8 +46,8 @@ internal sealed class MonthNetwork : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until the measured node is idle, but no longer than a limit.</summary>
-    public async Task WaitUntilIdleAsync(TimeSpan limit, CancellationToken stop)
+    /// <summary>Waits until the measured node is idle, or has had enough time for that.</summary>
+    public async Task WaitUntilIdleAsync(CancellationToken stop)
     {
         int node = Own.Company.NodeProcessId;
         long started = Stopwatch.GetTimestamp();
@@ -57,7 +58,7 @@ internal sealed class MonthNetwork : IAsyncDisposable
             await Task.Delay(s_idleWindow, stop);
         }
         while (ProcessUse.CpuSeconds(node) - before > IdleCores * s_idleWindow.TotalSeconds
-            && Stopwatch.GetElapsedTime(started) < limit);
+            && Stopwatch.GetElapsedTime(started) < s_idleWaitMax);
     }
 
     public async ValueTask DisposeAsync()

@@ -24,7 +24,8 @@ internal sealed class OperationsBench(MonthSize month, string? kept, int seed, T
             return [];
         }
 
-        CallPlan plan = CallPlan.Load();
+        CallPlan plan = CallPlan.Load(Operation.ListAll());
+        plan.Gaps.ForEach(BenchRun.Say);
         OperationsReport report = new(
             size, await TimeAsync(small, program), await TimeAsync(large, program),
             baseline is null ? null : await TimeAsync(large, baseline));

@@ -24,9 +24,8 @@ internal sealed class OperationsReport(
 
     private IEnumerable<Call> Timed => large.Keys.Where(each => large[each].Failure is null);
 
-    private IEnumerable<(Call Call, string Why)> Failures => small.Concat(large)
-        .Where(each => each.Value.Failure is not null)
-        .Select(each => (each.Key, each.Value.Failure!)).DistinctBy(each => each.Key);
+    private IEnumerable<Call> Failures => small.Concat(large)
+        .Where(each => each.Value.Failure is not null).Select(each => each.Key).Distinct();
 
     public void Print(CallPlan plan)
     {
@@ -47,8 +46,7 @@ internal sealed class OperationsReport(
             BenchRun.Say($"Not timed ({same.Count()}): {same.Key}");
         }
 
-        plan.Gaps.ForEach(BenchRun.Say);
-        Failures.ToList().ForEach(each => BenchRun.Say($"Failed: {each.Call.Label}: {each.Why}"));
+        Failures.ToList().ForEach(each => BenchRun.Say($"Failed in every round: {each.Label}"));
         BenchRun.Say(
             $"Timed {Timed.Count()} calls of {Timed.DistinctBy(each => each.Operation).Count()} "
             + $"operations, with {size.Sessions} sessions, {size.Evses} EVSEs and {size.Drivers} "
