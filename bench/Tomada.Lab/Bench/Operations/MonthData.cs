@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
@@ -90,15 +92,29 @@ internal sealed class MonthData(string folder, MonthSize size, FileInfo? program
             all, new ParallelOptions { MaxDegreeOfParallelism = SubmittersMax },
             async (each, _) => await call(each));
 
-    private static MonthSide SideOf(MonthNetwork network, CompanyId company) =>
-        network.Sides.Single(each => each.Company.Id == company);
+    /// <summary>On a busy machine, a node may stop waiting for the block. The repeated transaction
+    /// is rejected if the first one was applied after all.</summary>
+    private static async Task SubmitAsync(
+        MonthNetwork network, CompanyId sender, Body body, CancellationToken stop)
+    {
+        ControlClient node = network.Sides.Single(x => x.Company.Id == sender).Company.Control;
+        SubmitAnswer answer = await node.SubmitAsync(body, stop);
+        if (answer.Outcome is not (null or nameof(OutcomeCode.Applied)))
+        {
+            throw UserException.Failed($"The ledger rejected {body.Kind}: {answer.Message()}");
+        }
+
+        while (answer.Outcome is null)
+        {
+            answer = await node.SubmitAsync(body, stop);
+        }
+    }
 
     private static async Task BillAsync(
         MonthNetwork network, List<ReportCharge> reports, CancellationToken stop)
     {
         BenchRun.Say($"Submitting {reports.Count} roaming sessions");
-        await ForEachAsync(
-            reports, each => SideOf(network, each.Evse.Company).Company.SubmitAsync(each, stop));
+        await ForEachAsync(reports, each => SubmitAsync(network, each.Evse.Company, each, stop));
         await WaitUntilAcceptedAsync(network, stop);
     }
 
@@ -116,12 +132,13 @@ internal sealed class MonthData(string folder, MonthSize size, FileInfo? program
         await ForEachAsync(reports.Chunk(DisputedOneIn).Select(x => x[0]).Index(), async each =>
         {
             (SessionId id, Voucher voucher) = (each.Item.Session, each.Item.Voucher.Voucher);
-            await SideOf(network, voucher.Home).Company.SubmitAsync(
+            await SubmitAsync(
+                network, voucher.Home,
                 new DisputeCdr(id, DisputeReason.LessEnergy, voucher.Id, new(0, Currency.Brl)),
                 stop);
             if (each.Index % 2 == 1)
             {
-                await SideOf(network, voucher.Owner).Company.SubmitAsync(new CreditCdr(id), stop);
+                await SubmitAsync(network, voucher.Owner, new CreditCdr(id), stop);
             }
         });
         await network.Own.Company.SubmitAsync(new ClosePeriod(1), stop);
