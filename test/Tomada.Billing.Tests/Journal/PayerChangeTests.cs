@@ -1,4 +1,3 @@
-using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
@@ -148,12 +147,10 @@ public sealed class PayerChangeTests : IAsyncDisposable
         await _world.PassAsync(TimeSpan.FromSeconds(30));
         await AcceptAsync();
 
-        SessionHistoryAnswer page =
-            new SessionHistory(_world.SourcesOf(CpoId), new(Driver: "bia"))
-                .Read(SessionCursor.First, 0);
-        SessionTotalsAnswer former = SessionTotals.Add(SessionTotals.None, page, CpoId);
-        Assert.Equal((0, 0), (former.Sessions, former.EnergyWh));
-        Assert.Equal("WRITTEN_OFF", Assert.Single(page.Items).State);
+        Assert.Empty((await _world.SearchAsync(CpoId, new(Driver: "bia"))).ReadAll());
+        CompanyCharge receipt = Assert.Single(
+            DriverCharges.List(_world.SourcesOf(CpoId), "bia", default, _world.Now, 10));
+        Assert.Equal((ChargeState.WrittenOff, 0), (receipt.Status, receipt.EnergyWh));
         Assert.All(
             await _world.SumAsync(CpoId, new()),
             all => Assert.Equal((1, 10_000), (all.Sessions, all.EnergyWh)));
