@@ -9493,11 +9493,11 @@ export interface components {
             /** @description The CPO's record of an ad hoc session at one of this company's EVSEs. */
             cpoSession: null | components["schemas"]["CpoSession"];
         };
-        /** @description A page of the company's sessions. Rows are not ordered across pages. */
+        /** @description A page of the company's sessions, the latest start first. */
         SessionHistory: {
-            /** @description The sessions. A page can be empty even if more pages follow. */
+            /** @description The sessions. */
             items: components["schemas"]["SessionRow"][];
-            /** @description False if this node's history does not reach back to the first block, or if it has lost data of this time. */
+            /** @description False if this node's history does not reach back to the first block, if it has lost data of this time, or while it lists earlier sessions after an upgrade. */
             complete: boolean;
             /** @description The value of `page` for the next page; null on the last page. */
             next: null | string;
@@ -13003,9 +13003,9 @@ export interface operations {
                 /** @description Only sessions at this EVSE, with or without its company. */
                 evse?: string;
                 /** @description Only sessions that started at or after this time. */
-                from?: number;
+                from?: components["schemas"]["Time"];
                 /** @description Only sessions that started before this time. */
-                until?: number;
+                until?: components["schemas"]["Time"];
                 /** @description The most sessions in the page, up to 500. Default: 100. */
                 limit?: number;
                 /** @description The `before` field of the previous page. Omit it for the first. */
@@ -13216,9 +13216,9 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description Only sessions that started at or after this time. */
-                from?: number;
+                from?: components["schemas"]["Time"];
                 /** @description Only sessions that started before this time. */
-                until?: number;
+                until?: components["schemas"]["Time"];
                 /** @description Only sessions at this EVSE, such as `br-aaa/posto-1`. */
                 evse?: string;
                 /** @description Only sessions of the car with this ID. */
@@ -13229,13 +13229,13 @@ export interface operations {
                 direction?: string;
                 /** @description Only rows in this state, such as `DISPUTED`. */
                 state?: string;
-                /** @description Words that must all occur in a row's IDs and names. It can also be a receipt's reference, or an OCPI session ID, CDR ID or authorization reference. */
+                /** @description Words that must all occur in a row's IDs and names. A session's ID needs 8 characters. It can also be a receipt's reference, or an OCPI session ID, CDR ID or authorization reference. */
                 text?: string;
                 /** @description If true, only this company's drivers, at any CPO. */
                 ownDrivers?: boolean;
                 /** @description The `next` field of the previous page. */
                 page?: string;
-                /** @description Read fewer than 500 ad hoc sessions for each role, which is faster. */
+                /** @description The most rows on a page. Default and maximum: 500. */
                 limit?: number;
             };
             header?: never;
@@ -13260,9 +13260,9 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description Only sessions that started at or after this time. */
-                from?: number;
+                from?: components["schemas"]["Time"];
                 /** @description Only sessions that started before this time. */
-                until?: number;
+                until?: components["schemas"]["Time"];
                 /** @description Only sessions at this EVSE, such as `br-aaa/posto-1`. */
                 evse?: string;
                 /** @description Only sessions of the car with this ID. */
@@ -13273,7 +13273,7 @@ export interface operations {
                 direction?: string;
                 /** @description Only rows in this state, such as `DISPUTED`. */
                 state?: string;
-                /** @description Words that must all occur in a row's IDs and names. It can also be a receipt's reference, or an OCPI session ID, CDR ID or authorization reference. */
+                /** @description Words that must all occur in a row's IDs and names. A session's ID needs 8 characters. It can also be a receipt's reference, or an OCPI session ID, CDR ID or authorization reference. */
                 text?: string;
                 /** @description If true, only this company's drivers, at any CPO. */
                 ownDrivers?: boolean;
@@ -13300,9 +13300,9 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description Only sessions that started at or after this time. */
-                from?: number;
+                from?: components["schemas"]["Time"];
                 /** @description Only sessions that started before this time. */
-                until?: number;
+                until?: components["schemas"]["Time"];
                 /** @description Only sessions at this EVSE, such as `br-aaa/posto-1`. */
                 evse?: string;
                 /** @description Only sessions of the car with this ID. */
@@ -13313,7 +13313,7 @@ export interface operations {
                 direction?: string;
                 /** @description Only rows in this state, such as `DISPUTED`. */
                 state?: string;
-                /** @description Words that must all occur in a row's IDs and names. It can also be a receipt's reference, or an OCPI session ID, CDR ID or authorization reference. */
+                /** @description Words that must all occur in a row's IDs and names. A session's ID needs 8 characters. It can also be a receipt's reference, or an OCPI session ID, CDR ID or authorization reference. */
                 text?: string;
                 /** @description If true, only this company's drivers, at any CPO. */
                 ownDrivers?: boolean;

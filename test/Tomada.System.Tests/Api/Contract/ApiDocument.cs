@@ -200,6 +200,8 @@ internal static class ApiDocument
             Description = parameter.Description,
             Schema = parameter.Type == typeof(Digest)
                 ? new OpenApiSchemaReference("Digest", document)
+                : parameter.Type == typeof(Timestamp)
+                ? new OpenApiSchemaReference("Time", document)
                 : new OpenApiSchema
                 {
                     Type = Type.GetTypeCode(parameter.Type) switch

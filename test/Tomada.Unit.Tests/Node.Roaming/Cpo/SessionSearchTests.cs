@@ -103,19 +103,6 @@ public sealed class SessionSearchTests : IDisposable
         Assert.InRange(first, 1, scan / 10);
     }
 
-    [Fact]
-    public void Earlier_sessions_are_read_only_if_they_were_still_active()
-    {
-        _db.RunScript(
-            $"UPDATE cpo_sessions SET changed_ms = {HourMs} WHERE sequence = 11;"
-            + "UPDATE cpo_sessions SET is_open = 1 WHERE sequence = 22;");
-        SessionFilter range = new(From: At(300), Until: At(302));
-        SessionFilter wider = range with { From = At(0), Active = new(At(300)!.Value, HourMs) };
-
-        List<long> expected = [.. SessionSearch.Find(_db, range, long.MaxValue, 500), 22, 11];
-        Assert.Equal(expected, SessionSearch.Find(_db, wider, long.MaxValue, 500));
-    }
-
     private static Timestamp? At(int? hour) => hour is { } at ? new Timestamp(at * HourMs) : null;
 
     /// <summary>Counts the instructions that SQLite executes.</summary>
