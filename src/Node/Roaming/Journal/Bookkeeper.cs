@@ -37,6 +37,7 @@ internal sealed class Bookkeeper(
     private readonly ConcurrentDictionary<(JournalAccount, string), Money> _settled = [];
 
     private LedgerFollower? _follower;
+    private Task _archived = Task.CompletedTask;
 
     // A period can leave the state in the block after its last payment.
     private volatile int _firstUnpaidPeriod = 1;
@@ -64,11 +65,18 @@ internal sealed class Bookkeeper(
     public void Take(AppliedBlock block) => Note(block.After, block.Charges);
 
     /// <summary>Books archived charges, which no state names again after a crash or an outage.
-    /// </summary>
+    /// Call it from one worker.</summary>
     public Task TakeAsync(BatchContent batch, CancellationToken ct)
     {
-        ArchivedRecord[] records = [.. batch.Records.Select((_, at) => batch.Read(at))];
-        return BookAsync(records.SelectMany(x => x.Cdrs), records.SelectMany(x => x.Broken), ct);
+        return _archived = BookAfterAsync(_archived);
+
+        // If all batches waited for a step at once, a request would wait behind all of them.
+        async Task BookAfterAsync(Task earlier)
+        {
+            await earlier.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            ArchivedRecord[] all = [.. batch.Records.Select((_, at) => batch.Read(at))];
+            await BookAsync(all.SelectMany(x => x.Cdrs), all.SelectMany(x => x.Broken), ct);
+        }
     }
 
     /// <summary>Books all changes, and returns whether the journal is now complete.</summary>
