@@ -65,7 +65,8 @@ internal sealed class Caller(MonthNetwork network, Facts facts) : IAsyncDisposab
     private async Task<Response> RequestAsync(Call call, CancellationToken stop)
     {
         string target = call.Operation.Path + "?";
-        foreach (string[] argument in call.Arguments.Select(each => each.Split('=', 2)))
+        foreach (string[] argument in
+            call.Arguments.Select(each => each.Split('=', 2)).Where(each => each[1].Length > 0))
         {
             (string slot, string value) = ($"{{{argument[0]}}}", facts.Fill(argument[1]));
             target = target.Contains(slot, StringComparison.Ordinal)
