@@ -2,7 +2,6 @@ using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
 using Tomada.Node.Storage;
-using Tomada.Testing.Nodes.Outside;
 
 namespace Tomada.Api.Tests.Control;
 
