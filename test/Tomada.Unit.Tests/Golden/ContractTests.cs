@@ -32,6 +32,13 @@ public class ContractTests
         $"{Control}/ocpp/power-limits/{Request}/properties/voltageV/default is missing",
         $"{Control}/devices/{Response}/properties/warning is missing",
         $"{Control}/devices/tokens/{Response}/properties/warning is missing",
+
+        // The document was wrong: these routes have always rejected a number.
+        .. from route in (string[])
+               ["cpo-sessions", "session-history", "session-history/totals", "session-history/file"]
+           from name in (string[])["from", "until"]
+           select $"{Control}/{route}/get/parameters/{name}/schema/type was \"integer\" and is "
+               + "\"string\"",
     ];
 
     /// <summary>The file names of the messages that a node sends start with these words.</summary>
