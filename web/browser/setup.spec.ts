@@ -578,9 +578,12 @@ newNetwork('Aratu')('staff lose no secret, repeat no action, and change a payer 
     await page.getByLabel(/^Driver, card/).fill('Card 1002');
     await expect(main.getByRole('link')).toHaveText(['1002']);
     await open(page, '#/sessions');
-    await expect(main.getByRole('row', { name: /Bia/ })).toContainText('Written off');
+
+    // The session is listed once, with the payer that it has now.
+    await expect(main.getByRole('row', { name: /Bia|Caio/ })).toHaveText([/Caio/]);
+    await main.getByRole('searchbox').fill('Card 1001');
+    await expect(main.getByRole('row', { name: /Bia|Caio/ })).toHaveCount(0);
     await main.getByRole('searchbox').fill('Card 1002');
-    await expect(main.getByRole('row', { name: /Bia/ })).toHaveCount(0);
     await expect(main.getByRole('row', { name: /Caio/ })).toContainText('Completed');
     await glance(page, 'the sessions of a card');
     await open(page, session);
