@@ -124,7 +124,7 @@ public sealed class PaymentProviderTests : IAsyncDisposable
         await DecideAsync(new(40, Card: "0A11CE01"));
 
         await Eventually.UntilAsync(() => Emsp.Cdrs.All().Sum(x => Cost(x).Total) == 0);
-        Assert.Equal([0, 0.64m], (await ListedAsync()).Order());
+        Assert.Equal([0.64m], await ListedAsync());
     }
 
     [Fact]
