@@ -39,13 +39,20 @@ internal sealed class LedgerFollower(
         return isCaughtUp;
     }
 
-    /// <summary>Waits until it has passed on the block that is now the newest. Thread-safe.
-    /// </summary>
-    public async Task CatchUpAsync(CancellationToken ct)
+    /// <summary>Waits until it has passed on the block that is now the newest. Returns false if it
+    /// is not following, as before its start. Thread-safe.</summary>
+    public async Task<bool> CatchUpAsync(CancellationToken ct)
     {
-        long height = ledger.State().Height;
-        while (Volatile.Read(ref _advanced).Task is var next && Volatile.Read(ref _height) < height)
+        long newest = ledger.State().Height;
+        while (true)
         {
+            Task next = Volatile.Read(ref _advanced).Task;
+            long height = Volatile.Read(ref _height);
+            if (height < 0 || height >= newest)
+            {
+                return height >= 0;
+            }
+
             ledger.WakeFollowers();
             await next.WaitAsync(ct);
         }
@@ -57,7 +64,6 @@ internal sealed class LedgerFollower(
         while (true)
         {
             ct.ThrowIfCancellationRequested();
-            Volatile.Write(ref _height, -1);
             LedgerState state = ledger.State();
             await reset(state, ct);
             Advance(state.Height);
@@ -72,6 +78,10 @@ internal sealed class LedgerFollower(
             catch (FollowerTooSlowException)
             {
                 // The next state has the results of the skipped blocks.
+            }
+            finally
+            {
+                Advance(-1);
             }
         }
     }

@@ -71,10 +71,35 @@ internal static class StoredResponses
                 RemoveIcmsWarnings(today["json"]);
             }
 
+            if (path.StartsWith("/control/v1/session-history", StringComparison.Ordinal))
+            {
+                SortSessions(released);
+                SortSessions(today);
+            }
+
             changes.AddRange(Compare(released, today, path, ignored(path)));
         }
 
         Assert.True(changes.Count == 0, $"{company.Id}:\n{string.Join('\n', changes)}");
+    }
+
+    /// <summary>Sessions with the same start have no defined order.</summary>
+    private static void SortSessions(JsonNode response)
+    {
+        if (response["json"]?["items"] is JsonArray items)
+        {
+            response["json"]!["items"] = new JsonArray([.. items
+                .GroupBy(each => each.Text("startedAt"))
+                .SelectMany(same => same.OrderBy(x => x.Text("id"), StringComparer.Ordinal))
+                .Select(each => each!.DeepClone())]);
+        }
+
+        if ((string?)response["csv"] is { } csv)
+        {
+            response.AsObject().Remove("sha256");
+            response["csv"] = new JsonArray(
+                [.. csv.Split("\r\n").Order(StringComparer.Ordinal).Select(x => (JsonNode)x)]);
+        }
     }
 
     /// <summary>The stored tariffs tax the net amount in Brazil, of which a draft now warns.

@@ -25,8 +25,6 @@ internal sealed class Bookkeeper(
     private const int PageSize = JournalLimits.PageSize;
 
     // Earlier releases had other names, and no session list. So an upgrade reads everything again.
-    private const string ScanBelow = "listed-below";
-    private const string ScanReason = "listed-reason";
     private const string SessionMs = "listed-ms";
     private const string SessionSequence = "listed-sequence";
     private const string DriverBelow = "listed-driver";
@@ -84,8 +82,15 @@ internal sealed class Bookkeeper(
     /// <param name="pagesMax">The most pages to read from each source.</param>
     public async Task<bool> CatchUpAsync(CancellationToken ct, int pagesMax = int.MaxValue)
     {
-        await (_follower?.CatchUpAsync(ct) ?? Task.CompletedTask);
-        bool isComplete = await ScanAsync(pagesMax, ct) & await CountSessionsAsync(pagesMax, ct)
+        // No worker runs before edition 4.
+        if (_follower is not null && !await _follower.CatchUpAsync(ct))
+        {
+            Take(ledger.State());
+        }
+
+        bool isComplete = await ScanAsync("listed", ReadCharges, pagesMax, ct)
+            & await ScanAsync("listed-trips", ChargePage.ReadTrips, pagesMax, ct)
+            & await CountSessionsAsync(pagesMax, ct)
             && await ListDriversAsync(pagesMax, ct);
         if (pagesMax == int.MaxValue)
         {
@@ -217,34 +222,38 @@ internal sealed class Bookkeeper(
         },
         ct);
 
+    /// <summary>Period 0 has the CDRs that were credited before any period could net them. Such a
+    /// fee is in no period, so the trips are read too.</summary>
+    private ChargePage ReadCharges(HistoryView history, long below, int max) =>
+        ChargePage.ReadOf(history, ledger.Self, 0, history.State.OpenPeriodNumber, below, max);
+
     /// <summary>Reads the whole history: at first, after a restore, and once it is complete.
     /// </summary>
-    private async Task<bool> ScanAsync(int pagesMax, CancellationToken ct)
+    private async Task<bool> ScanAsync(
+        string name, Func<HistoryView, long, int, ChargePage> read, int pagesMax,
+        CancellationToken ct)
     {
         SessionSources records = sources();
-        HistoryView history = records.History;
         long reason = ReasonOf(records);
         for (int pages = 0; ; pages++)
         {
-            long below = store.Read(rows => rows.Journal.FindPlace(ScanReason) == reason
-                ? rows.Journal.FindPlace(ScanBelow)!.Value
+            long below = store.Read(rows => rows.Journal.FindPlace($"{name}-reason") == reason
+                ? rows.Journal.FindPlace($"{name}-below")!.Value
                 : long.MaxValue);
             if (below == 0 || pages == pagesMax)
             {
                 return below == 0;
             }
 
-            // Period 0 has the CDRs that were credited before any period could net them.
-            ChargePage page = ChargePage.ReadOf(
-                history, ledger.Self, 0, history.State.OpenPeriodNumber, below, PageSize);
+            ChargePage page = read(records.History, below, PageSize);
             await BookPageAsync(page, ct);
             await WriteAsync([rows => Save(rows.Journal, page.Next ?? 0)], ct);
         }
 
         void Save(JournalRows rows, long below)
         {
-            rows.SetPlace(ScanReason, reason);
-            rows.SetPlace(ScanBelow, below);
+            rows.SetPlace($"{name}-reason", reason);
+            rows.SetPlace($"{name}-below", below);
         }
     }
 

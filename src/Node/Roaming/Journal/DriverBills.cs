@@ -16,8 +16,7 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper)
     public BillMonth Current => BillMonth.Of(ledger.State(), ledger.Now());
 
     public void AddWorkers(Supervisor tasks) => tasks.Add(Worker.Every(
-        "sums of drivers' bills", JournalLimits.BookingInterval, ct => AddUpAsync(Current, ct),
-        SaleBooking.Retry));
+        "sums of drivers' bills", JournalLimits.BookingInterval, AddUpAsync, SaleBooking.Retry));
 
     /// <inheritdoc cref="Bookkeeper.BookMarksAsync"/>
     public Task BookAsync(CancellationToken ct) => keeper.BookMarksAsync(ct);
@@ -100,6 +99,15 @@ internal sealed class DriverBills(HandlerLedger ledger, Bookkeeper keeper)
 
         Money[] Sum(BillRows rows, SumKind kind) =>
             JournalSum.Amounts(rows.Journal.Sum(kind, month.Number, month.Number + 1));
+    }
+
+    /// <summary>The newest month comes first, so that a damaged old line cannot delay it.</summary>
+    private async Task AddUpAsync(CancellationToken ct)
+    {
+        foreach (string month in _store.Read(rows => rows.ListBilledMonths()).OrderDescending())
+        {
+            await AddUpAsync(BillMonth.Parse(month), ct);
+        }
     }
 
     /// <summary>Adds a month's new lines to its sums. These follow behind the lines, so that they

@@ -54,6 +54,15 @@ internal sealed record ChargePage(ChargeSource[] Sources, long? Next)
             all.Length == max ? all[^1].Index : null);
     }
 
+    /// <summary>Reads only trips.</summary>
+    public static ChargePage ReadTrips(HistoryView history, long below, int max)
+    {
+        IReadOnlyList<TripPlace> places = history.Trips(below, max);
+        return new(
+            [.. places.Select(each => new ChargeSource(each.Index, history.Trip(each.Id), null))],
+            places.Count == max ? places[^1].Index : null);
+    }
+
     /// <summary>
     /// Reads only those with a charge of a company in a range of periods. While the charge table
     /// has a gap, it reads all of them.
