@@ -75,12 +75,13 @@ internal sealed class SessionCondition
             [.. State.Members.Where(x => Has($"{x.Key} {x.Value.Name}")).Select(x => x.Key)];
         AddList("emsp", companies.Select(each => each.Value));
         AddList("driver", _sources.NamedCars().Where(car => Has(_sources.NameOf(car))));
+        HashSet<LocationId> places =
+            [.. State.Locations.Where(each => Has(each.Value.Name)).Select(each => each.Key)];
         AddList(
             "evse",
             from each in State.Evses
-            let evse = each.Value.Published
-            where companies.Contains(each.Key.Company) || Has(evse.Label)
-                || Has(State.Locations.GetValueOrDefault(evse.Location)?.Name)
+            where companies.Contains(each.Key.Company) || Has(each.Value.Published.Label)
+                || places.Contains(each.Value.Published.Location)
             select $"{each.Key}");
         AddList(
             "card",

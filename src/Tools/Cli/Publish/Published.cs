@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Primitives;
 using static Tomada.Import.Publishing.PublishedRecords;
 
 namespace Tomada.Cli.Publish;
@@ -8,6 +9,12 @@ namespace Tomada.Cli.Publish;
 /// <summary>What a company has on the ledger, as its node reports it.</summary>
 internal sealed class Published(IReadOnlyList<Body> all)
 {
+    private readonly ILookup<LocationId, PutEvse> _evses =
+        all.OfType<PutEvse>().ToLookup(each => each.Location);
+
+    private readonly ILookup<EvseId, SetEvseAvailability> _offers =
+        all.OfType<SetEvseAvailability>().ToLookup(each => each.Evse);
+
     /// <summary>The records that can be shown and retired. "site" means "location".</summary>
     public static string[] Kinds { get; } = ["location", "site", "tariff", "evse"];
 
@@ -15,11 +22,9 @@ internal sealed class Published(IReadOnlyList<Body> all)
 
     public IEnumerable<PutLocation> Sites => all.OfType<PutLocation>();
 
-    public IEnumerable<PutEvse> EvsesOf(PutLocation site) =>
-        all.OfType<PutEvse>().Where(each => each.Location == site.Location);
+    public IEnumerable<PutEvse> EvsesOf(PutLocation site) => _evses[site.Location];
 
-    public SetEvseAvailability? OfferOf(PutEvse evse) =>
-        all.OfType<SetEvseAvailability>().FirstOrDefault(each => each.Evse == evse.Evse);
+    public SetEvseAvailability? OfferOf(PutEvse evse) => _offers[evse.Evse].FirstOrDefault();
 
     /// <exception cref="UserException">The company has none of that id.</exception>
     public Body Find(string kind, string id)
