@@ -120,7 +120,10 @@ internal sealed class BackendWorld : SceneWorld
         Assert.Equal(new Amounts(Fee: 300), await SettleAsync());
         await Eventually.UntilAsync(() =>
         {
+            // A watch stays until a block is as new as its last look at the EVSE, which can have
+            // come after the block that ended the leg.
             Pass(TimeSpan.FromSeconds(30));
+            Ledger.Submit(new CancelTrip(Id.Trip));
             return CountWatches("TRUE") == 0;
         });
         BatchContent batch = await ArchiveAsync();
