@@ -33,6 +33,21 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_request_that_waits_during_an_erasure_does_not_bring_the_driver_back()
+    {
+        CpoSession held = await _world.SendAsync(await _world.ChargeAsync(taps: false));
+        Assert.Null(await BillAsync(held, new(Card: "ana")));
+        WaitingRequest shown = Assert.Single(Requests.List());
+        Assert.Equal("ana", shown.Driver);
+
+        await _world.Emsp.ForgetAsync("ana", TestContext.Current.CancellationToken);
+
+        Assert.Null(Assert.Single(Requests.List()).Driver);
+        Assert.True(await Requests.AcceptAsync(shown));
+        Assert.Empty(_world.Emsp.SessionsOf("ana", 9));
+    }
+
+    [Fact]
     public async Task A_note_alone_keeps_an_earlier_correction()
     {
         CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Api.Control;
 using Tomada.Audit;
 using Tomada.Ledger;
@@ -202,6 +203,24 @@ public sealed class WithheldTripTests : IAsyncLifetime
 
     private async Task<int> CountLegsAsync(string trip) =>
         (await _company.Client.ReadAsync(trip)).GetProperty("legs").GetArrayLength();
+
+    [Fact]
+    public async Task A_rejected_trip_in_a_pruned_block_does_not_withhold_the_log()
+    {
+        await _company.PassAsync(TimeSpan.FromDays(10));
+        await _company.Client.TextAsync(
+            $"/v1/log/{_company.Desk.State.Size - 1}/receipt?wait=10s");
+        OldBlocks old = new(
+            _company.Desk, _company.Store, _company.Log, TimeSpan.FromDays(7), _company.Wall,
+            NullLogger.Instance);
+        _company.Store.Chain.Keep(old.Before(_company.Desk.State.Height)!);
+        await old.RemoveAsync(Stop);
+        await RestartAsync();
+
+        JsonElement readable = await _company.Client.ReadAsync("/v1/log/readable");
+
+        Assert.Equal(_company.Desk.State.Height, readable.GetProperty("height").GetInt64());
+    }
 
     private async Task RestartAsync()
     {

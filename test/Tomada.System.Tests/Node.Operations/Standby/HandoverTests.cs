@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Formats.Tar;
 using System.Net;
 using System.Text;
@@ -62,6 +63,28 @@ public sealed class HandoverTests
         }
 
         Assert.True((await world.First.PromoteAsync()).WasActive);
+    }
+
+    [Fact]
+    public async Task An_erased_driver_leaves_the_files_of_a_running_standby()
+    {
+        await using PairWorld world = await PairWorld.StartAsync(companies: 1);
+        world.First.Devices.Enroll(DeviceKind.Car, "ana-souza");
+        await Eventually.UntilAsync(IsStored);
+
+        world.First.Devices.Revoke(DeviceKind.Car, "ana-souza");
+        world.First.Devices.Erase("ana-souza", _ => false);
+
+        await Eventually.UntilAsync(() => !IsStored());
+
+        // Closing a file in this process would drop SQLite's locks, so another program reads them.
+        bool IsStored()
+        {
+            string path = Path.Combine(world.Second.Data, StoreFile.Name);
+            using Process grep = Process.Start("grep", ["-qs", "ana-souza", path + "-wal", path]);
+            grep.WaitForExit();
+            return grep.ExitCode == 0;
+        }
     }
 
     [Fact]
