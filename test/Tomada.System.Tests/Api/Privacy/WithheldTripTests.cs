@@ -4,6 +4,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Api.Control;
 using Tomada.Audit;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Hosting;
 
 namespace Tomada.Api.Tests.Privacy;
