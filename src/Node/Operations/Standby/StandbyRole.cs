@@ -12,6 +12,8 @@ internal sealed partial class StandbyRole(PairNode node)
     private const string StartingText = "The standby has not received the local events yet.";
     private const string LoadingText = "The standby is loading the ledger.";
 
+    private static readonly TimeSpan s_erasureTime = TimeSpan.FromMinutes(1);
+
     private volatile NodeStore? _store;
     private volatile Progress _progress = new(null, 0, StartingText);
     private volatile DataHistory? _history;
@@ -212,6 +214,12 @@ internal sealed partial class StandbyRole(PairNode node)
         {
             Apply(store);
             _history = store.Read(db => HistoryRecord.Read(db)).Earlier;
+
+            // The write-ahead log keeps erased rows. Their deletion follows the mark in steps.
+            if (store.Read(ErasureMark.Read) + s_erasureTime > (DataUntil ?? default))
+            {
+                store.Database.Checkpoint();
+            }
         }
 
         // The stored time is only a lower bound, so it need not be written for each segment.

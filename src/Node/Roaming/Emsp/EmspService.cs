@@ -210,6 +210,7 @@ internal sealed partial class EmspService : IAsyncDisposable
     public async Task<bool> ForgetAsync(string driver, CancellationToken ct)
     {
         int count = 0;
+        Requests.Forget(driver);
         await Bills.StepAsync(
             async () => count = await _store.WriteAsync(rows => rows.Forget(driver), ct), ct);
         return count > 0;

@@ -100,6 +100,19 @@ internal sealed class PaymentRequests(
         return true;
     }
 
+    /// <summary>Removes an erased driver, whom an acceptance would otherwise store again.</summary>
+    public void Forget(string driver)
+    {
+        lock (_gate)
+        {
+            foreach (Entry each in _entries.Values.Where(x => x.Waiting.Driver == driver).ToList())
+            {
+                WaitingRequest unnamed = each.Waiting with { Driver = null };
+                _entries[unnamed.Id] = each with { Waiting = unnamed };
+            }
+        }
+    }
+
     /// <summary>Rejects a request with a reason for the CPO. Returns false if it does not wait.
     /// </summary>
     public bool Reject(WaitingRequest waiting, string? why) => TryDecide(
@@ -183,7 +196,16 @@ internal sealed class PaymentRequests(
 
     // It cannot be canceled, because the request already counts as decided.
     private Task<SignedVoucher> SignAsync(WaitingRequest waiting) =>
-        store.WriteAsync(rows => Sign(rows, waiting), CancellationToken.None);
+        store.WriteAsync(rows => Sign(rows, Refresh(waiting)), CancellationToken.None);
+
+    // The driver may have been erased since the caller read the request.
+    private WaitingRequest Refresh(WaitingRequest waiting)
+    {
+        lock (_gate)
+        {
+            return _entries.GetValueOrDefault(waiting.Id)?.Waiting ?? waiting;
+        }
+    }
 
     private SignedVoucher Sign(SessionRows rows, WaitingRequest waiting)
     {

@@ -110,9 +110,13 @@ internal sealed class AuditDelay(
             connection, Math.Max(_checkedSize, _released.Size), view.State.Size, TripsPerStep));
         foreach (TripPlace trip in trips)
         {
-            if (EndOf(view, trip.Id) is not { } end || end.UnixMs > CutoffMs)
+            // Nothing is left of a rejected proposal once its block is pruned.
+            bool isKept = trip.Index >= history.KeptIndex;
+            if (EndOf(view, trip.Id) is { } end
+                ? end.UnixMs > CutoffMs
+                : isKept || Withholds(trip.Id))
             {
-                if (trip.Index >= history.KeptIndex)
+                if (isKept)
                 {
                     Release(LogPrefix.Before(history.BlockOfEntry(trip.Index)!.Seal));
                 }
