@@ -68,6 +68,8 @@ run_step() { # step, "shown" or "logged"
   # The compiler server is not a child of the step, so its CPU time is unknown.
   is_among "$1" build analyzers && cpu=''
   say "$(printf '%-6s  %-16s %4d s%s' "$outcome" "$1" "$wall" "$cpu")"
+  # A run that is stopped before its summary must still show why a step failed.
+  [ "$outcome" = ok ] || [ "$2" = shown ] || node eng/check/summary.mjs "$results" "${report##*/}"
   [ "$outcome" = ok ]
 }
 

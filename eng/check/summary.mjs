@@ -1,5 +1,6 @@
 // Adds up the reports of ./check, and prints the CPU times, the skips, the failures and the closing line.
-// Usage: node eng/check/summary.mjs RESULTS_FOLDER
+// Usage: node eng/check/summary.mjs RESULTS_FOLDER [STEP]
+// With a step, it prints only the failures of that step.
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
@@ -17,7 +18,7 @@ import { formatShares } from "./cpu-shares.mjs";
 
 const linesMax = 30;
 const preparations = ["setup", "build", "coverage-report"];
-const folder = process.argv[2];
+const [folder, onlyStep] = process.argv.slice(2);
 const files = readdirSync(folder);
 const read = (/** @type {string} */ file) => readFileSync(join(folder, file), "utf8");
 const linesOf = (text = "") => stripVTControlCharacters(text).split("\n").filter((line) => line.trim());
@@ -89,6 +90,17 @@ function readCpuSeconds(/** @type {string} */ step) {
   return user + system;
 }
 
+function printFailures(/** @type {Result[]} */ tests) {
+  for (const { name, message } of tests.filter(({ status }) => status === "failed")) {
+    console.log([`\nFailed: ${name}`, ...linesOf(message).slice(0, linesMax)].join("\n  "));
+  }
+}
+
+if (onlyStep) {
+  printFailures(readStep(onlyStep));
+  process.exit();
+}
+
 const steps = files.filter((file) => file.endsWith(".log")).map((file) => file.slice(0, -4))
   .map((name) => ({ name, cpuSeconds: readCpuSeconds(name), tests: readStep(name) }));
 for (const line of formatShares(steps)) console.log(line);
@@ -110,9 +122,7 @@ for (const reason of new Set(skipped.map(reasonOf).sort())) {
   }
 }
 
-for (const { name, message } of failed) {
-  console.log([`\nFailed: ${name}`, ...linesOf(message).slice(0, linesMax)].join("\n  "));
-}
+printFailures(failed);
 if (failed.length > 0) console.log(`\nThe complete logs are in ${folder}`);
 if (failed.length + passed.length === 0) console.log("\nEvery test was skipped.");
 console.log(`\n${passed.length} passed, ${failed.length} failed, ${skipped.length} skipped`);

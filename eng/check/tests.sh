@@ -66,7 +66,8 @@ test_suite() { # suite
     options+=(-namespace "Tomada.$1.Tests*")
   fi
   # Several suites run at once, so each may not start a thread for every core.
-  [ "$1" != Network ] || threads=1
+  # An idle node also uses CPU time, so more networks at once only make every one slower.
+  ! is_among "$1" Network Scenario Golden || threads=1
   is_among -maxThreads "${xunit_options[@]}" || options+=(-maxThreads "$threads")
   [ "$selection" != all ] || options+=(-explicit on)
   for project in $(projects_of "$1"); do

@@ -54,6 +54,12 @@ internal sealed class Release
     public static TheoryData<string> With(string file) =>
         [.. All.Where(each => each.Has(file)).Select(each => each.Name)];
 
+    /// <summary>The same, but all releases except the usual ones are explicit tests.</summary>
+    public static IEnumerable<TheoryDataRow<string>> With(string file, params string[] usual) =>
+        from each in All
+        where each.Has(file)
+        select new TheoryDataRow<string>(each.Name) { Explicit = !usual.Contains(each.Name) };
+
     public static Release Of(string name) => s_all[name];
 
     public string[] Lines(string file) => File.ReadAllLines(Path.Combine(_path, file));

@@ -43,7 +43,7 @@ public class BillingTests
         Assert.Equal(("Fleet", 2_080), await ReadRetailAsync(stored, 9_000));
     }
 
-    [Theory]
+    [Theory(Explicit = true)]
     [MemberData(nameof(Releases))]
     public async Task The_shipped_events_restore_the_held_and_waiting_sessions(string release)
     {

@@ -8,10 +8,13 @@ public class CompanyTests
 {
     public static TheoryData<string> Releases => Release.With(Archive);
 
+    /// <summary>The oldest data passes through the migrations of the later releases too.</summary>
+    public static IEnumerable<TheoryDataRow<string>> Upgrades => Release.With(Archive, "96e8ce3a");
+
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Theory]
-    [MemberData(nameof(Releases))]
+    [MemberData(nameof(Upgrades))]
     public async Task Nodes_read_their_records_deliver_the_outbox_and_bill_open_sessions(
         string release)
     {
@@ -35,7 +38,7 @@ public class CompanyTests
         await AssertInvoiceIsFinalAsync(stored.Cpo);
     }
 
-    [Theory]
+    [Theory(Explicit = true)]
     [MemberData(nameof(Releases))]
     public async Task A_backup_and_the_shipped_events_restore_every_record(string release)
     {
@@ -66,7 +69,7 @@ public class CompanyTests
         await using OcppCharger charger = await stored.ConnectChargerAsync();
     }
 
-    [Theory]
+    [Theory(Explicit = true)]
     [MemberData(nameof(Releases))]
     public async Task A_backup_alone_restores_the_records_of_its_time(string release)
     {

@@ -17,10 +17,7 @@ public class ContinueTests
 
     /// <summary>The first release passes through every migration and edition.</summary>
     public static IEnumerable<TheoryDataRow<string>> Upgrades =>
-        Release.All.Select(each => new TheoryDataRow<string>(each.Name)
-        {
-            Explicit = each.Name is not ("1f07707" or ReleasedProgram.Latest),
-        });
+        Release.With("network.tar.br", "1f07707", ReleasedProgram.Latest);
 
     [Theory]
     [MemberData(nameof(Releases))]

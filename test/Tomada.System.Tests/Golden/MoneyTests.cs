@@ -18,6 +18,9 @@ public class MoneyTests
 
     public static TheoryData<string> Releases => Release.With(MoneyArchive);
 
+    public static IEnumerable<TheoryDataRow<string>> Upgrades =>
+        Release.With(MoneyArchive, ReleasedProgram.Latest);
+
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     /// <summary>A migration that meets no row would pass the other tests untested.</summary>
@@ -95,7 +98,7 @@ public class MoneyTests
     }
 
     [Theory]
-    [MemberData(nameof(Releases))]
+    [MemberData(nameof(Upgrades))]
     public async Task The_fees_of_reservations_that_pass_during_the_upgrade_are_credited(
         string release)
     {
@@ -140,7 +143,7 @@ public class MoneyTests
     }
 
     [Theory]
-    [MemberData(nameof(Releases))]
+    [MemberData(nameof(Upgrades))]
     public async Task The_shipped_events_restore_the_sales_after_the_backup(string release)
     {
         await using StoredCompanies stored = new(release, MoneyArchive);

@@ -20,7 +20,7 @@ public sealed class CardKillTests : IAsyncDisposable
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public Task Card_sessions_with_every_process_killed_once_are_each_billed_once() =>
         RunAsync(chargers: 6, rounds: 8, kills: 4).WaitAsync(TestContext.Current.CancellationToken);
 

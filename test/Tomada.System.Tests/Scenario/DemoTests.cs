@@ -12,8 +12,9 @@ public sealed class DemoTests(OutsideNetwork network)
     [Fact(Timeout = 2 * Waiting.TestMs)]
     public async Task The_clock_waits_for_a_car_and_more_companies_carry_on_without_the_leader()
     {
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
-        (int companies, int survivors) = CheckLevel.IsLong ? (10, 7) : (4, 3);
+        (int companies, int survivors) = (10, 7);
         string file = Path.Combine(network.NewFolder(), "results.json");
         string kept = network.NewFolder();
 

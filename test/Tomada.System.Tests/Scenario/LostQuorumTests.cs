@@ -34,7 +34,7 @@ public sealed class LostQuorumTests : IAsyncLifetime
         await _network.DisposeAsync();
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = Waiting.TestMs, Explicit = true)]
     public async Task A_network_survives_two_restores_two_lost_members_and_the_last_ones_restore()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;

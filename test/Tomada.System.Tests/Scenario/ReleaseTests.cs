@@ -3,10 +3,7 @@ using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Scenario.Tests;
 
-/// <summary>
-/// Tests today's program together with the real program of the latest release. CI runs the rolling
-/// upgrade, and the rest needs <c>./check --long</c>.
-/// </summary>
+/// <summary>Tests today's program together with the real program of the latest release.</summary>
 public sealed class ReleaseTests : IAsyncLifetime
 {
     private const int TestMs = 4 * Waiting.TestMs;
@@ -90,7 +87,7 @@ public sealed class ReleaseTests : IAsyncLifetime
         await EditionVote.RaiseToNewestAsync([A, B, C], d, stop);
     }
 
-    [Fact(Timeout = TestMs)]
+    [Fact(Timeout = TestMs, Explicit = true)]
     public async Task Nodes_update_one_by_one_under_a_load_of_trips_and_raise_the_edition()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;

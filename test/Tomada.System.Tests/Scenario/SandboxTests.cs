@@ -17,6 +17,7 @@ public sealed class SandboxTests(OutsideNetwork network) : IClassFixture<Outside
     [Fact(Timeout = 3 * Waiting.TestMs)]
     public async Task The_example_car_and_a_backend_use_a_network_that_survives_a_restart()
     {
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string home = network.NewFolder();
         string folder = Path.Combine(home, "sandbox");

@@ -23,7 +23,7 @@ public sealed class TornTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _network.DisposeAsync();
 
-    [Fact(Timeout = TestMs)]
+    [Fact(Timeout = TestMs, Explicit = true)]
     public async Task A_torn_store_is_mended_from_peers_and_contradicts_nobody()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
