@@ -102,7 +102,7 @@ followers:
   replicas: 0
   # Public URLs of other members, which the followers use besides your node.
   sources: []
-  # A Secret reference to a reader token, for a network with a restricted audit.
+  # A Secret reference to a reader token. Without one, a follower of a real network is not ready.
   tokenSecret: {}
   # More options of 'tomada node --follow', such as --trusted-proxy=10.0.0.0/8.
   extraArgs: []

@@ -13441,7 +13441,7 @@ export interface operations {
     importRoads: {
         parameters: {
             query?: {
-                /** @description The speed limits for roads that have none: br (Brazil, the default) or eu (Europe). */
+                /** @description The speed limits for roads that have none: br (Brazil) or eu (Europe). By default, the map's location decides. */
                 country?: string;
             };
             header?: never;

@@ -16,7 +16,7 @@ public static class OsmImport
     /// <summary>Reads a map and writes its graph. Nothing is written if reading fails.</summary>
     /// <exception cref="UserException">The map cannot be read, or the write failed.</exception>
     public static ImportReport Run(
-        FileInfo map, FileInfo target, bool isBrazil, DirectoryInfo? tiles,
+        FileInfo map, FileInfo target, bool? isBrazil, DirectoryInfo? tiles,
         Action<string> progress, bool keepsSeasonal = false)
     {
         if (tiles is { Exists: false })
@@ -59,7 +59,8 @@ public static class OsmImport
 
     /// <param name="name">The file's name, whose extension selects the format.</param>
     /// <param name="file">The file's content, which is read twice.</param>
-    /// <param name="isBrazil">Whether default speed limits are Brazil's or Europe's.</param>
+    /// <param name="isBrazil">Whether default speed limits are Brazil's or Europe's. If null, the
+    /// map's location decides.</param>
     /// <param name="report">Receives the counts.</param>
     /// <param name="progress">Receives progress messages.</param>
     /// <param name="tiles">A directory of elevation tiles, or null.</param>
@@ -69,7 +70,7 @@ public static class OsmImport
     public static RoadGraph Read(
         string name,
         Stream file,
-        bool isBrazil,
+        bool? isBrazil,
         ImportReport report,
         Action<string>? progress = null,
         DirectoryInfo? tiles = null,
@@ -103,7 +104,7 @@ public static class OsmImport
     // Each stage is a method of its own, so that its data is garbage when it returns.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static RoadArrays ReadArrays(
-        string name, Stream file, bool isBrazil, ImportReport report, OsmProgress steps,
+        string name, Stream file, bool? isBrazil, ImportReport report, OsmProgress steps,
         DirectoryInfo? tiles, bool keepsSeasonal)
     {
         OsmData data = new OsmReader(isBrazil, report, MemoryBytes, keepsSeasonal)

@@ -11,6 +11,9 @@ internal enum OsmKind
 /// <summary>A map file in any format. It reuses the lists and tags that it passes on.</summary>
 internal interface IOsmFile
 {
+    /// <summary>Reads nodes as long as the reader is locating the map.</summary>
+    void Locate();
+
     /// <summary>The first pass, over ways and relations.</summary>
     void ReadWays(Action<int> percent);
 

@@ -11,13 +11,16 @@ public sealed class OsmUnreadableException(string message) : Exception(message);
 /// of those ways and the towns. So its memory follows the roads, and not the buildings.
 /// </summary>
 internal sealed class OsmReader(
-    bool isBrazil, ImportReport report, long memoryBytes, bool keepsSeasonal = false)
+    bool? isBrazil, ImportReport report, long memoryBytes, bool keepsSeasonal = false)
 {
-    private readonly WayRules _rules = new(isBrazil, report, keepsSeasonal);
     private readonly OsmData _data = new();
+    private WayRules? _rules = isBrazil is { } given ? new(given, report, keepsSeasonal) : null;
 
     /// <summary>All roads so far, including those that no longer fit in memory.</summary>
     private MapSize _seen;
+
+    /// <summary>Whether it needs a node's position to choose the default speed limits.</summary>
+    public bool IsLocating => _rules is null;
 
     /// <exception cref="OsmUnreadableException">The count exceeds the limit.</exception>
     public static void Require(long count, int limit, string what)
@@ -40,6 +43,8 @@ internal sealed class OsmReader(
             _ => throw new OsmUnreadableException(
                 $"{name}: unknown file type. The name must end with .osm.pbf, .osm.gz or .osm."),
         };
+        RunPass(name, map.Locate);
+        _rules ??= new(isBrazil: true, report, keepsSeasonal);
         RunPass(name, () => map.ReadWays(steps.Begin(OsmStep.Ways)));
         if (_seen.Roads == 0)
         {
@@ -65,6 +70,13 @@ internal sealed class OsmReader(
     /// <summary>Only the tags of a node with <c>place</c> or <c>barrier</c> matter.</summary>
     public void AddNode(long id, double latitude, double longitude, OsmTags? tags)
     {
+        if (IsLocating)
+        {
+            // All of Brazil lies southwest of this point, and none of Europe does.
+            _rules = new(latitude < 15 && longitude < -25, report, keepsSeasonal);
+            return;
+        }
+
         if (!(Math.Abs(latitude) <= 90 && Math.Abs(longitude) <= 180))
         {
             report.Correct("node with invalid coordinates skipped", "node", id);
@@ -101,7 +113,7 @@ internal sealed class OsmReader(
             return;
         }
 
-        if (_rules.Use(id, tags) is not { } use)
+        if (_rules!.Use(id, tags) is not { } use)
         {
             return;
         }
@@ -200,7 +212,7 @@ internal sealed class OsmReader(
     }
 
     private NodeMarks MarksOf(OsmTags tags) =>
-        (_rules.IsClosedNode(tags) ? NodeMarks.Closed : NodeMarks.None)
+        (_rules!.IsClosedNode(tags) ? NodeMarks.Closed : NodeMarks.None)
         | (tags.GetValueOrDefault("barrier") == "toll_booth"
             ? NodeMarks.TollBooth | NodeMarks.Junction
             : NodeMarks.None);

@@ -21,6 +21,14 @@ internal sealed class PbfMap(Stream file, OsmReader reader) : IOsmFile
     private byte[] _packed = [];
     private byte[] _plain = new byte[4 << 10];
 
+    public void Locate()
+    {
+        foreach (Blob blob in ListBlobs().TakeWhile(_ => reader.IsLocating))
+        {
+            _block.Read(Unpack(blob), readsNodes: true);
+        }
+    }
+
     public void ReadWays(Action<int> percent)
     {
         foreach (Blob blob in ListBlobs())

@@ -24,6 +24,18 @@ internal sealed class XmlMap(Stream file, OsmReader reader, bool isPacked) : IOs
     private readonly List<OsmMember> _members = [];
     private long _nodeCount;
 
+    public void Locate()
+    {
+        foreach ((XmlReader xml, OsmKind kind) in Elements().TakeWhile(_ => reader.IsLocating))
+        {
+            if (kind == OsmKind.Node
+                && (Degrees(xml, "lat"), Degrees(xml, "lon")) is ({ } north, { } east))
+            {
+                reader.AddNode(0, north, east, null);
+            }
+        }
+    }
+
     public void ReadWays(Action<int> percent)
     {
         long objects = 0;

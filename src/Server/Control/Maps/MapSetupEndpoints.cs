@@ -18,7 +18,8 @@ internal sealed class MapSetupEndpoints(
 {
     private static readonly ControlParameter s_country = new(
         "country", typeof(string),
-        "The speed limits for roads that have none: br (Brazil, the default) or eu (Europe).");
+        "The speed limits for roads that have none: br (Brazil) or eu (Europe). By default, the "
+        + "map's location decides.");
 
     private readonly RoadCache<RoadAreaAnswer> _area = new(roads, () => AreaOf(roads.Graph));
 
@@ -108,8 +109,8 @@ internal sealed class MapSetupEndpoints(
 
     private async Task<MapSetupAnswer> UploadExtractAsync(HttpContext context)
     {
-        string country = s_country.Text(context) ?? "br";
-        if (country is not ("br" or "eu"))
+        string? country = s_country.Text(context);
+        if (country is not (null or "br" or "eu"))
         {
             throw ControlProblem.Invalid(s_country.Name, country, "br or eu", "br ou eu");
         }

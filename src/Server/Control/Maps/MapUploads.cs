@@ -66,7 +66,7 @@ internal sealed partial class MapUploads(
         });
 
     /// <summary>Receives an extract. Its import continues after the request has ended.</summary>
-    public Task ReceiveExtractAsync(HttpContext context, string country) => RunAsync(async () =>
+    public Task ReceiveExtractAsync(HttpContext context, string? country) => RunAsync(async () =>
     {
         string file = await ReceiveAsync(context, MapUploadLimits.ExtractBytesMax);
         string name = RoadImport.NameOf(ReadSignature(file)) ?? throw ControlProblem.BadRequest(

@@ -16,7 +16,7 @@ namespace Tomada.Node.Control.Maps;
 /// </summary>
 /// <param name="Extract">The uploaded file, in a folder of its own.</param>
 /// <param name="Country">The value of <c>--country</c>.</param>
-internal sealed record RoadImport(string Extract, string Country)
+internal sealed record RoadImport(string Extract, string? Country)
 {
     /// <summary>The runtime needs this much to start.</summary>
     private const long MemoryBytesMin = 32L << 20;
@@ -157,8 +157,9 @@ internal sealed record RoadImport(string Extract, string Country)
 
     private Process Start()
     {
+        string[] country = Country is null ? [] : ["--country", Country];
         ProcessStartInfo start = OwnProgram.Command(
-            null, "import", "osm", Extract, "--country", Country, "--out", Graph, "--json", Report);
+            null, ["import", "osm", Extract, .. country, "--out", Graph, "--json", Report]);
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
         start.Environment["DOTNET_GCHeapHardLimit"] = $"{MemoryBytes:x}";

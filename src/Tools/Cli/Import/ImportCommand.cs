@@ -37,10 +37,10 @@ internal static class ImportCommand
             Description = "The road graph file to write.",
             DefaultValueFactory = _ => new FileInfo(RoadGraphFile.Name),
         };
-        Option<string> country = new("--country")
+        Option<string?> country = new("--country")
         {
-            Description = "The speed limits for roads that have none: br (Brazil) or eu (Europe).",
-            DefaultValueFactory = _ => "br",
+            Description = "The speed limits for roads that have none: br (Brazil) or eu (Europe). "
+                + "Default: br for a map of South America, and otherwise eu.",
         };
         country.AcceptOnlyFromAmong("br", "eu");
         Option<DirectoryInfo?> heights = new("--heights")
@@ -60,7 +60,7 @@ internal static class ImportCommand
             ImportReport report = OsmImport.Run(
                 parsed.GetRequiredValue(file),
                 parsed.GetRequiredValue(target),
-                isBrazil: parsed.GetValue(country) == "br",
+                isBrazil: parsed.GetValue(country) is { } chosen ? chosen == "br" : null,
                 parsed.GetValue(heights),
                 Console.Error.WriteLine,
                 parsed.GetValue(seasonal));

@@ -13,7 +13,7 @@ namespace Tomada.Import.Tests.Osm;
 public class PbfTests
 {
     private static readonly string[] s_texts =
-        ["", "highway", "primary", "ref", "BR-1", "building"];
+        ["", "highway", "primary", "ref", "BR-1", "building", "residential"];
 
     [Theory]
     [InlineData(true, true, false)]
@@ -37,6 +37,39 @@ public class PbfTests
             .. Data(Dense(Deltas(-1, -1), Deltas(0, 10_000))),
         ]);
         Assert.Equal(157, graph.FastestPath(MapText.Id(-1), MapText.Id(-2))!.LengthM);
+    }
+
+    [Theory]
+    [InlineData(-12.97, -38.51, true)] // Salvador
+    [InlineData(4.48, -61.15, true)] // Pacaraima
+    [InlineData(-3.85, -32.42, true)] // Fernando de Noronha
+    [InlineData(39.45, -31.13, false)] // Flores, in the Azores
+    [InlineData(52.52, 13.40, false)] // Berlin
+    public void The_location_chooses_the_default_limits(double north, double east, bool isBrazil)
+    {
+        byte[] pbf =
+        [
+            .. Data(Field(3, [
+                .. Number(1, 10), .. Field(2, [1]), .. Field(3, [6]), .. Field(8, Deltas(1, 1))])),
+            .. Data(Field(2, [
+                .. Field(1, Deltas(1, 1)), .. Field(8, Deltas((long)(north * 1e7), 0)),
+                .. Field(9, Deltas((long)(east * 1e7), 10_000))])),
+        ];
+        byte[] xml = Encoding.UTF8.GetBytes(FormattableString.Invariant(
+            $"""
+            <osm><way id="10"><nd ref="1"/><nd ref="2"/><tag k="highway" v="residential"/></way>
+            <node id="1" lat="{north}" lon="{east}"/>
+            <node id="2" lat="{north}" lon="{east + 0.01}"/></osm>
+            """));
+
+        foreach ((string name, byte[] map) in new[] { ("map.osm.pbf", pbf), ("map.osm", xml) })
+        {
+            Assert.Equal(Convert(isBrazil), Convert(null));
+            Assert.NotEqual(Convert(!isBrazil), Convert(null));
+
+            byte[] Convert(bool? country) => RoadGraphFile.Write(
+                OsmImport.Read(name, new MemoryStream(map), country, new ImportReport("ways")));
+        }
     }
 
     [Fact]

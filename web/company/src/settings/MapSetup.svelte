@@ -25,7 +25,6 @@
   const setup = resource((signal) => control.get('/map', signal), periodMs);
   const edits = $state<{ kind?: string; tileUrl?: string; attribution?: string }>({});
   const files = $state<{ archive?: FileList; extract?: FileList }>({});
-  let country = $state('br');
 
   const kind = $derived(edits.kind ?? setup.data?.background);
   const tileUrl = $derived(edits.tileUrl ?? setup.data?.tileUrl ?? '');
@@ -68,7 +67,7 @@
   }
 
   async function importRoads() {
-    await control.within(uploadTimeoutMs).post('/map/roads', chosen('extract'), { country });
+    await control.within(uploadTimeoutMs).post('/map/roads', chosen('extract'));
     reload();
   }
 </script>
@@ -87,14 +86,6 @@
             <span>{$t('extract')}</span>
             <input type="file" required accept=".pbf,.gz,.osm" bind:files={files.extract} />
             <small>{$t('extract.hint', { size: gibibytesMax.extract })}</small>
-          </label>
-          <label class="field">
-            <span>{$t('country')}</span>
-            <select bind:value={country}>
-              <option value="br">{$t('br')}</option>
-              <option value="eu">{$t('eu')}</option>
-            </select>
-            <small>{$t('country.hint')}</small>
           </label>
         </Form>
       </section>

@@ -76,10 +76,6 @@ export const t = texts({
     'A .osm.pbf, .osm.gz or .osm file of up to {size} GiB, for example from download.geofabrik.de.',
     'Um arquivo .osm.pbf, .osm.gz ou .osm de até {size} GiB, por exemplo de download.geofabrik.de.',
   ],
-  country: ['Default speed limits', 'Limites de velocidade padrão'],
-  'country.hint': ['For roads that have none in the file.', 'Para as vias sem limite no arquivo.'],
-  br: ['Brazil', 'Brasil'],
-  eu: ['Europe', 'Europa'],
   import: ['Import roads', 'Importar vias'],
 
   'state.UPLOADING': ['Uploading the file… Keep this page open.', 'Enviando o arquivo… Mantenha esta página aberta.'],
