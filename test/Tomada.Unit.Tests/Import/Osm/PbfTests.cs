@@ -68,7 +68,8 @@ public class PbfTests
             Assert.NotEqual(Convert(!isBrazil), Convert(null));
 
             byte[] Convert(bool? country) => RoadGraphFile.Write(
-                OsmImport.Read(name, new MemoryStream(map), country, new ImportReport("ways")));
+                OsmImport.Read(name, new MemoryStream(map), country, new ImportReport("ways")))
+                .ToArray();
         }
     }
 
