@@ -1,11 +1,11 @@
-// A visit to 'tomada demo': every button of its live page, a driver's trip, and an invoice.
+// A visit to 'tomada demo'. The long check adds every button, a driver's trip, and an invoice.
 import { spawn } from 'node:child_process';
 import { mkdir, readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import type { Locator, Page } from '@playwright/test';
 import { end, environment, executable, prefix } from './network';
 import { button, choose, dialog, heading, review, tab } from './phone';
-import { expect as usualExpect, looksWellNow, test, useLanguage } from './test';
+import { expect as usualExpect, isLong, looksWellNow, test, useLanguage } from './test';
 
 // An action of the demo may take two minutes before it reports a failure.
 const actionLimitMs = 150_000;
@@ -282,7 +282,24 @@ async function stopAndStart(page: Page): Promise<void> {
   await press(page, 'Start Aratu Energia', /Aratu Energia is back.+at block \d+/);
 }
 
-test('a visitor watches the demo, presses every button, and finishes her jobs', async ({
+async function pressEveryButton(page: Page, link: string): Promise<void> {
+  await test.step('a race and a fault', () => useChargers(page));
+  await test.step('a forged block', () => tamper(page));
+  await test.step('skip ahead', async () => {
+    const before = Date.parse((await clockOf(page, link)).now);
+    await press(page, 'Skip ahead', /over two hours have passed/);
+    expect(Date.parse((await clockOf(page, link)).now) - before).toBeGreaterThan(7_200_000);
+  });
+  await test.step('a driver gets her receipt', () => driveToReceipt(page));
+  await test.step('staff issue invoices', () => issueInvoices(page));
+  await test.step('only the race has added a rejection', async () => {
+    expect((await rejections(page)).slice(2)).toEqual(['WINDOW_TAKEN']);
+  });
+  await test.step('companies stop and start', () => stopAndStart(page));
+  await test.step('a company joins', () => addCompany(page));
+}
+
+test('a visitor watches the demo, and its checks link to their evidence', async ({
   page, complaints,
 }, info) => {
   test.setTimeout(visitLimitMs);
@@ -320,20 +337,9 @@ test('a visitor watches the demo, presses every button, and finishes her jobs', 
     await test.step('the checks link to their evidence', () => readChecks(page));
     await test.step('cars drive', () => watchTraffic(page));
     await test.step('the connection is lost', () => loseConnection(page));
-    await test.step('a race and a fault', () => useChargers(page));
-    await test.step('a forged block', () => tamper(page));
-    await test.step('skip ahead', async () => {
-      const before = Date.parse((await clockOf(page, link)).now);
-      await press(page, 'Skip ahead', /over two hours have passed/);
-      expect(Date.parse((await clockOf(page, link)).now) - before).toBeGreaterThan(7_200_000);
-    });
-    await test.step('a driver gets her receipt', () => driveToReceipt(page));
-    await test.step('staff issue invoices', () => issueInvoices(page));
-    await test.step('only the race has added a rejection', async () => {
-      expect((await rejections(page)).slice(2)).toEqual(['WINDOW_TAKEN']);
-    });
-    await test.step('companies stop and start', () => stopAndStart(page));
-    await test.step('a company joins', () => addCompany(page));
+    if (isLong) {
+      await pressEveryButton(page, link);
+    }
     expect(links()).toEqual([link]);
 
     await page.goto('about:blank');

@@ -10,7 +10,7 @@ import type { Company } from './network';
 import { newNode, type NodeProcess } from './node';
 import { connectStation, publishStation } from './operator';
 import { reservePort } from './ports';
-import { expect, glance, test } from './test';
+import { expect, glance, requireLong, test } from './test';
 import { untilCaughtUp } from './wait';
 
 // The service worker must not keep the set-up page after the node has replaced it.
@@ -180,6 +180,7 @@ async function restartAndSignIn(page: Page, node: NodeProcess): Promise<void> {
 test('two new companies get from one command each to a closed month', async ({
   page, browser, complaints,
 }) => {
+  requireLong();
   const folder = await mkdtemp(join(tmpdir(), 'tomada-start-'));
   const [first, second] = [await newNode(folder, 'aratu'), await newNode(folder, 'baoba')];
   const [cpo, emsp] = [first.company, second.company];
