@@ -35,7 +35,8 @@ projects_of() { # suite
 # Ends a command that hangs. The limit is far above the time of the slowest step.
 limited() {
   local limit=45m
-  [ -z "${TOMADA_LONG-}" ] || limit=2h
+  # A step with a low priority hardly runs until the others have ended.
+  [ -z "${TOMADA_LONG-}" ] && [ "$(nice)" -le 0 ] || limit=2h
   timeout --foreground --verbose --kill-after=30s "$limit" "${hears_interrupt[@]}" "$@"
 }
 
