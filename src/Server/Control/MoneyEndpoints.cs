@@ -15,6 +15,12 @@ namespace Tomada.Node.Control;
 internal sealed class MoneyEndpoints(
     LedgerClient ledger, HistoryReader histories, Started<EmspService> emsp)
 {
+    private static readonly ControlParameter s_id = new(
+        "id", typeof(string), "Skip CDRs whose ID cannot start with these 8 to 64 digits.");
+
+    private static readonly ControlParameter s_period = new(
+        "period", typeof(int), "Skip trips and sessions without a charge or credit in it.");
+
     public static void Map(ControlRoutes routes, Func<MoneyEndpoints> self)
     {
         routes.Get(
@@ -23,7 +29,7 @@ internal sealed class MoneyEndpoints(
             _ => self().Describe());
         routes.Get(
             new("/cdrs", "listCdrs", StaffRole.Look, "List a page of the network's CDRs.",
-                ControlParameter.Before),
+                ControlParameter.Before, s_id, s_period),
             context => self().ListCdrsAsync(context));
     }
 
@@ -32,12 +38,20 @@ internal sealed class MoneyEndpoints(
     private Task<CdrPageAnswer> ListCdrsAsync(HttpContext context)
     {
         long before = ControlParameter.Before.Number(context) ?? long.MaxValue;
-        return histories.ReadAsync(history => ReadCdrs(history, before), context.RequestAborted);
+        string? id = s_id.Text(context) is { Length: > 0 } text ? text : null;
+        if (id is not null && !(id.Length is >= 8 and <= 64 && id.All(char.IsAsciiHexDigitLower)))
+        {
+            throw ControlProblem.Invalid(s_id.Name, id, "8 to 64 lowercase hexadecimal digits");
+        }
+
+        int? period = s_period.Number(context) is { } number ? int.CreateSaturating(number) : null;
+        return histories.ReadAsync(
+            view => Adjust(view, MoneyOverview.Cdrs(view, ledger.Self, before, id, period)),
+            context.RequestAborted);
     }
 
-    private CdrPageAnswer ReadCdrs(HistoryView history, long before)
+    private CdrPageAnswer Adjust(HistoryView history, CdrPageAnswer page)
     {
-        CdrPageAnswer page = MoneyOverview.Cdrs(history, ledger.Self, before);
         ChargeFinder finder = new(new(history, ledger.Self) { Emsp = emsp.Current });
         return page with
         {

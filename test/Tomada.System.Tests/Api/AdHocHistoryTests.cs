@@ -64,6 +64,11 @@ public sealed class AdHocHistoryTests : IDisposable
         Assert.Equal(
             [second.Session, first.Session],
             MoneyOverview.Cdrs(history, s_emsp, long.MaxValue).Items.Select(x => x.Session));
+        Assert.Equal([second.Session, first.Session], Listed($"{first.Session}"[..9], null));
+        Assert.Empty(Listed("fffffffff", null));
+        Assert.Equal([first.Session], Listed(null, 1));
+        Assert.Equal([second.Session, first.Session], Listed(null, 2));
+        Assert.Empty(Listed(null, 3));
         Assert.Equal(reported.Seal.FirstIndex, Assert.Single(Statement(history, 1)).Index);
         Assert.Equal(
             [Brl(3_000), Brl(4_000)],
@@ -75,6 +80,9 @@ public sealed class AdHocHistoryTests : IDisposable
         Assert.Equal(reported.Transactions[0]!.Id, cdr.Transaction);
         Assert.NotNull(cdr.RevokedAt);
         Assert.Equal(15_000, answers.Session(history.Report(second.Session)!).EnergyWh);
+
+        IEnumerable<SessionId> Listed(string? id, int? period) => MoneyOverview
+            .Cdrs(history, s_emsp, long.MaxValue, id, period).Items.Select(each => each.Session);
     }
 
     [Fact]

@@ -26,11 +26,12 @@ internal sealed class OperationsBench(MonthSize month, string? kept, int seed, T
 
         CallPlan plan = CallPlan.Load(Operation.ListAll());
         plan.Gaps.ForEach(BenchRun.Say);
+        List<Criterion> cards = [];
         OperationsReport report = new(
             size, await TimeAsync(small, program), await TimeAsync(large, program),
             baseline is null ? null : await TimeAsync(large, baseline));
         report.Print(plan);
-        return report.ListCriteria();
+        return [.. report.ListCriteria(), .. cards];
 
         async Task<Dictionary<Call, Timing>> TimeAsync(string source, FileInfo? timed)
         {
@@ -41,6 +42,11 @@ internal sealed class OperationsBench(MonthSize month, string? kept, int seed, T
             BenchRun.Say($"Timing {timed?.FullName ?? "this build"}, {copied.Sessions} sessions");
             await using MonthNetwork network = new(copy, copied, timed);
             await network.ResumeAsync(stop);
+            if (source == large && timed == program && rules.Only?.IsMatch(BusyCards.Id) != false)
+            {
+                cards.Add(await new BusyCards(network).MeasureAsync(stop));
+            }
+
             return await new CallTimer(network, rules).RunAsync(plan.Calls, stop);
         }
     }

@@ -99,7 +99,13 @@ public sealed class ControlClient : IDisposable
 
     /// <summary>Gets a page of CDRs, newest first.</summary>
     public Task<CdrPageAnswer> CdrsAsync(long? before, CancellationToken stop) =>
-        GetAsync<CdrPageAnswer>($"cdrs?{Before(before)}", stop);
+        CdrsAsync(null, null, before, stop);
+
+    /// <summary>Gets a page of CDRs, without those that cannot match an ID's start or a period.
+    /// </summary>
+    public Task<CdrPageAnswer> CdrsAsync(
+        string? id, int? period, long? before, CancellationToken stop) => GetAsync<CdrPageAnswer>(
+        FormattableString.Invariant($"cdrs?id={id}&period={period}&{Before(before)}"), stop);
 
     /// <summary>Gets a page of the drivers' ad hoc sessions, newest first.</summary>
     public Task<DriverSessionPageAnswer> DriverSessionsAsync(

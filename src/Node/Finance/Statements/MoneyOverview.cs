@@ -69,10 +69,16 @@ internal static class MoneyOverview
             [.. votes.Where(state.Members.ContainsKey).Select(each => each.Value)]);
     }
 
-    /// <summary>Reads the CDRs of the trips and ad hoc sessions before a log index.</summary>
-    public static CdrPageAnswer Cdrs(HistoryView history, CompanyId company, long before)
+    /// <summary>
+    /// Reads the CDRs of the trips and ad hoc sessions before a log index. The start of an ID, or
+    /// else a period, skips those that cannot match it.
+    /// </summary>
+    public static CdrPageAnswer Cdrs(
+        HistoryView history, CompanyId company, long before, string? id = null, int? period = null)
     {
-        ChargePage page = ChargePage.Read(history, before, TripsPerPage);
+        ChargePage page = id is not null ? ChargePage.ReadOf(history, id, before, TripsPerPage)
+            : period is { } number ? ChargePage.ReadOf(history, number, before, TripsPerPage)
+            : ChargePage.Read(history, before, TripsPerPage);
         Cdr[] cdrs = [.. page.Cdrs];
         return new CdrPageAnswer(
             cdrs,

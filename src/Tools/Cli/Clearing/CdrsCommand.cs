@@ -85,7 +85,7 @@ internal static class CdrsCommand
         // A period also nets refunds of the CDRs of earlier periods.
         CdrFilter anyPeriod = filter with { Period = null };
         List<Cdr> read = await ReadAsync(
-            control,
+            (before, ct) => control.CdrsAsync(null, filter.Period, before, ct),
             each => (disputes.ContainsKey(each.Session) ? anyPeriod : filter).Takes(each),
             each => disputes[each.Session] = each, stop,
             each => adjusted[each.Id] = each.Remaining);
@@ -112,14 +112,15 @@ internal static class CdrsCommand
     }
 
     internal static async Task<List<Cdr>> ReadAsync(
-        ControlClient control, Func<Cdr, bool> isWanted, Action<Dispute>? takeDispute,
-        CancellationToken stop, Action<AdjustedCdrAnswer>? takeAdjusted = null)
+        Func<long?, CancellationToken, Task<CdrPageAnswer>> readPage, Func<Cdr, bool> isWanted,
+        Action<Dispute>? takeDispute, CancellationToken stop,
+        Action<AdjustedCdrAnswer>? takeAdjusted = null)
     {
         List<Cdr> found = [];
         long? before = null;
         do
         {
-            CdrPageAnswer page = await control.CdrsAsync(before, stop);
+            CdrPageAnswer page = await readPage(before, stop);
             Array.ForEach(page.Disputes ?? [], each => takeDispute?.Invoke(each));
             Array.ForEach(page.Adjusted ?? [], each => takeAdjusted?.Invoke(each));
             found.AddRange(page.Items.Where(isWanted));

@@ -32,7 +32,8 @@ internal static partial class Charges
     {
         MoneyView money = await MoneyView.ReadAsync(node);
         List<Cdr> cdrs = await CdrsCommand.ReadAsync(
-            node.Control, cdr => Matches(word, cdr.Session), null, node.Stop);
+            (before, stop) => node.Control.CdrsAsync(word.Split('/')[0], null, before, stop),
+            cdr => Matches(word, cdr.Session), null, node.Stop);
         List<(ChargeId Id, Money Total)> known =
         [
             .. money.Disputes.Select(each => (each.Dispute.Session, each.Dispute.Total)),

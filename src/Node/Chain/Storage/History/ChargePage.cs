@@ -78,6 +78,16 @@ internal sealed record ChargePage(ChargeSource[] Sources, long? Next)
         ReadListed(history, below, max, (db, start) => ChargeRows.OfKinds(
             db, [ChargeKind.Cdr, ChargeKind.Fee, ChargeKind.Credit], period, start, max));
 
+    /// <summary>Reads those whose ID may start with some hexadecimal digits.</summary>
+    public static ChargePage ReadOf(HistoryView history, string digits, long below, int max) =>
+        ReadListed(history, below, max, (db, start) =>
+        [
+            .. HistoryRows.FindTrips(db, digits, int.MaxValue)
+                .Select(trip => HistoryRows.FindTrip(db, trip)!.Value)
+                .Concat(ReportRows.Find(db, digits, int.MaxValue).Select(each => each.Index))
+                .Where(index => index < start).OrderDescending().Take(max),
+        ]);
+
     private static ChargePage ReadListed(
         HistoryView history, long below, int max, Func<SqliteConnection, long, List<long>> list)
     {
