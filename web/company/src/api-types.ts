@@ -12234,6 +12234,10 @@ export interface operations {
             query?: {
                 /** @description The `before` field of the previous page. Omit it for the first. */
                 before?: number;
+                /** @description Skip CDRs whose ID cannot start with these 8 to 64 digits. */
+                id?: string;
+                /** @description Skip trips and sessions without a charge or credit in it. */
+                period?: number;
             };
             header?: never;
             path?: never;

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Tomada.Common;
 using Tomada.Demo.Scenario;
 using Tomada.Lab.Bench.Sessions;
+using Tomada.Testing.Nodes;
 
 namespace Tomada.Lab.Bench.Operations;
 
