@@ -20,8 +20,8 @@ namespace Tomada.Node.Configuration;
 /// either mode. The certificate always includes this machine's name and addresses, and the host of
 /// advertise. Default: none.</param>
 /// <param name="LocalWebSocket">Whether http.listen serves /mqtt and the driver app's API only to
-/// connections on loopback, such as those of a reverse proxy on this machine. It keeps devices'
-/// secrets off an unencrypted network. Default: false.</param>
+/// connections on loopback, and to trustedProxies that report HTTPS in X-Forwarded-Proto. It keeps
+/// devices' secrets off an unencrypted network. Default: true.</param>
 public sealed record MqttConfig(
     MqttMode Mode,
     IPEndPoint? Listen,

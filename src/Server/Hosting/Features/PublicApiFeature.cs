@@ -89,8 +89,7 @@ internal sealed class PublicApiFeature(
             return;
         }
 
-        IEndpointRouteBuilder withSecrets =
-            config.Mqtt.LocalWebSocket == true ? routes.OnLoopback() : routes;
+        IEndpointRouteBuilder withSecrets = routes.ForSecrets(config.Mqtt);
         driverApp.Map(withSecrets);
         DriverManifest.Map(routes, () => driverApp.CompanyName);
         if (config.PublicOcpiFeed == true)

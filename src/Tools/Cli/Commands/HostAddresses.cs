@@ -29,6 +29,5 @@ internal sealed record HostAddresses(string Name)
     {
         Tls = FreeAddresses.ListenerFor(new(Name, MqttPort)),
         Names = [Name],
-        LocalWebSocket = true,
     };
 }

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http.Connections;
 using MQTTnet.AspNetCore;
 using Tomada.Common;
+using Tomada.Node.Configuration;
 
 namespace Tomada.Node.Devices.Broker;
 
@@ -33,23 +34,29 @@ internal static class BrokerSocket
 
     /// <summary>
     /// Returns routes that reject other machines before the upgrade, so that no secret is sent.
+    /// A trusted proxy that reports HTTPS is served.
     /// </summary>
-    public static IEndpointRouteBuilder OnLoopback(this IEndpointRouteBuilder routes)
+    public static IEndpointRouteBuilder ForSecrets(
+        this IEndpointRouteBuilder routes, MqttConfig mqtt)
     {
         RouteGroupBuilder group = routes.MapGroup("");
         ((IEndpointConventionBuilder)group).Finally(endpoint =>
         {
             RequestDelegate serve = endpoint.RequestDelegate!;
-            endpoint.RequestDelegate = context =>
-                context.Connection.LocalIpAddress is { } own
-                && IPAddress.IsLoopback(own.IsIPv4MappedToIPv6 ? own.MapToIPv4() : own)
-                    ? serve(context)
-                    : TypedResults.Text(
-                        "This connection is unencrypted. Use mqtts:// or a reverse proxy with TLS.",
-                        statusCode: StatusCodes.Status403Forbidden).ExecuteAsync(context);
+            endpoint.RequestDelegate = context => mqtt.LocalWebSocket == false || IsPrivate(context)
+                ? serve(context)
+                : TypedResults.Text(
+                    "This connection is unencrypted. Use mqtts://, or a reverse proxy with TLS "
+                    + "that is in the node's trustedProxies.",
+                    statusCode: StatusCodes.Status403Forbidden).ExecuteAsync(context);
         });
         return group;
     }
+
+    // Some proxies report a WebSocket over TLS as wss.
+    private static bool IsPrivate(HttpContext context) => context.Request.Scheme is "https" or "wss"
+        || (context.Connection.LocalIpAddress is { } own
+            && IPAddress.IsLoopback(own.IsIPv4MappedToIPv6 ? own.MapToIPv4() : own));
 
     private static void MapSocket(
         this IEndpointRouteBuilder routes, int files, Action<IConnectionBuilder> configure) =>
