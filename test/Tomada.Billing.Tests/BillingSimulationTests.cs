@@ -108,6 +108,31 @@ public sealed class BillingSimulationTests
     }
 
     [Theory]
+    [InlineData(2)]
+    [InlineData(1)]
+    [InlineData(2, Distortion.OnlyCdr)]
+    [InlineData(2, Distortion.LacksIds)]
+    [InlineData(2, Distortion.CachedCard)]
+    public async Task A_slow_clock_that_shows_the_time_of_an_earlier_session_needs_no_staff(
+        int driver, params object[] faults)
+    {
+        Episode earlier = new(0, [new(1, 1, 0, [new(Use.Charging, 600, 6_000)], 0)], []);
+        Episode slow = new(
+            0, [new(1, driver, 0, [new(Use.Charging, 200, 1_500)], 0)],
+            [Distortion.ClockWrong, .. faults.Cast<Distortion>()])
+        {
+            Gap = 60,
+            ClockError = -600,
+        };
+
+        StoryResult result =
+            await RunAsync(new(Protocol.Ocpi221, new(100, 600, 600, 0), [earlier, slow]));
+
+        Assert.Null(result.Violation);
+        Assert.Empty(result.Holds);
+    }
+
+    [Theory]
     [MemberData(nameof(Parts))]
     public Task Every_session_is_billed_at_its_true_price_or_held(int part) =>
         PlayAsync(part, StoryGenerator.Create);
@@ -133,6 +158,7 @@ public sealed class BillingSimulationTests
         bool isSearch = s_seed is not null && SeedsOf(part).Count > 1;
         StoryResult[] all =
             await PlayAsync(part, OrdinaryStories.Create, isSearch ? SearchStoriesMin : 0);
+        Print(string.Join('\n', all.SelectMany(each => each.Holds)));
 
         // A small run has room for one held session, and for one session's amount.
         (int sessions, long due) = (all.Sum(x => x.Sessions), all.Sum(x => x.Cents.Due));

@@ -16,6 +16,9 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
     /// <summary>The sessions with any entry on the review list, including the held ones.</summary>
     public int Listed { get; init; }
 
+    /// <summary>Describes each held session.</summary>
+    public string[] Holds { get; init; } = [];
+
     /// <summary>The true amount, and the part of it that was billed without staff.</summary>
     public (long Due, long Billed) Cents { get; init; }
 
@@ -43,6 +46,11 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
         new(all.Count, all.Count(each => BillChecks.IsHeld(each, bills[each])), null)
         {
             Listed = all.Count(each => bills[each].Any(bill => bill.Review is not null)),
+            Holds =
+            [
+                .. all.Where(each => BillChecks.IsHeld(each, bills[each]))
+                    .Select(each => $"{each.Episode}\n  {string.Join("\n  ", bills[each])}"),
+            ],
             Cents = (
                 all.Sum(each => each.Due),
                 all.Sum(each => Math.Min(each.Due, bills[each].Sum(bill => bill.Cents ?? 0)))),

@@ -14,7 +14,7 @@ internal static class KnownStories
     public static Dictionary<string, Story> All { get; } =
         new([
             .. Ocpp, .. Queues, .. Parking, .. SlowClocks, .. GuessedStarts, .. Ids, .. Ocpi,
-            .. Lookalikes,
+            .. Neighbors, .. Lookalikes,
         ]);
 
     private static Dictionary<string, Story> Ocpp => new()
@@ -303,6 +303,20 @@ internal static class KnownStories
             Create([s_charging with { Wh = 900 }], ClockResets, ReusesIds, CachedCard)),
     };
 
+    private static Dictionary<string, Story> Neighbors => new()
+    {
+        ["an offline session that arrives after a later one keeps its time"] = Tell(
+            Protocol.Ocpi211,
+            Create([s_charging], Offline, Overtaken) with { Delay = 900 },
+            ChargeAs(driver: 2),
+            ChargeAs(driver: 3)),
+        ["a clock that is ahead does not move the next session"] = Tell(
+            Protocol.Ocpi221,
+            ChargeAs(driver: 2, RegainsLink, ClockWrong) with { ClockError = 150 },
+            Create([s_charging], Offline) with { Delay = 10 },
+            ChargeAs(driver: 3)),
+    };
+
     private static Dictionary<string, Story> Ocpi => new()
     {
         ["a wrong clock does not select an old tariff for a session without a CDR"] = Tell(
@@ -425,6 +439,9 @@ internal static class KnownStories
 
     private static Story Tell(Protocol protocol, params ImmutableArray<Episode> episodes) =>
         new(protocol, s_prices, episodes);
+
+    private static Episode ChargeAs(int driver, params Distortion[] distortions) =>
+        Create([], distortions) with { Visits = [new Visit(1, driver, 0, [s_charging], 0)] };
 
     private static Episode Create(ImmutableArray<Phase> phases, params Distortion[] distortions) =>
         new(0, [new Visit(1, 1, 0, phases, 0)], [.. distortions]) { Gap = 20, Delay = 30 };

@@ -84,7 +84,7 @@ internal sealed class PayerFinder(
         Charge past = isAhead ? MoveBack(charge, ahead, now) : charge;
         if (FindTicket(past) is not { } ticket)
         {
-            (Charge asked, string? why) = await AskAsync(past, ct);
+            (Charge asked, string? why) = await AskAsync(MoveForward(past, now), ct);
             return asked.Payer is null && FindOnlyTicket(past, now) is { } only
                 ? (Pay(past, only, OffsetOf(only, past)), null)
                 : (asked, why);
@@ -106,8 +106,15 @@ internal sealed class PayerFinder(
             return (Pay(past, ticket, isMoved ? offset : TimeSpan.Zero), null);
         }
 
-        // The times may be right. A backend authorizes an offline start when it learns of it.
         bool cannotMove = charge.IsEnded && ahead + offset > BackendChargingLimits.ClockAheadMax;
+        bool isNamed = tickets.Find(charge.Reference)?.Payer == ticket.Payer;
+        if (isEarly && !cannotMove && ticket.LegKey is null
+            && charges.FindBusyUntil(past, bySameCard: isNamed) is not null)
+        {
+            return (Pay(past, ticket, offset) with { Doubt = -offset }, null);
+        }
+
+        // The times may be right. A backend authorizes an offline start when it learns of it.
         bool mayBeRight = isExpired || (ticket.LegKey is null
             && (offset < BackendChargingLimits.StartDistanceMax || cannotMove));
         if (mayBeRight && !isAhead
@@ -123,6 +130,16 @@ internal sealed class PayerFinder(
 
         return (Pay(past, ticket, offset), null);
     }
+
+    /// <summary>
+    /// Moves a session that runs now, and whose times are refuted, to its earliest possible start.
+    /// An ended one may be another's CDR with a corrected card, so it is left to staff.
+    /// </summary>
+    private Charge MoveForward(Charge charge, DateTimeOffset now) =>
+        !charge.IsEnded && now - charge.LastAt <= BackendChargingLimits.ClockAheadMax
+        && charges.FindBusyUntil(charge, bySameCard: false) is { } free && free <= now
+            ? charge with { Shift = free - charge.StartedAt }
+            : charge;
 
     /// <summary>
     /// Moves a session out of the future, if its start is wrong too. Otherwise the clock may have
