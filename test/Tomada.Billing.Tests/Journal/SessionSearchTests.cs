@@ -65,7 +65,8 @@ public sealed class SessionSearchTests : IAsyncDisposable
 
         await _world.MissAsync();
 
-        // No period ever nets this one, and then it leaves the state.
+        // No period ever nets these two, and then they leave the state.
+        Assert.True(_world.Submit(CpoId, new CreditCdr(await _world.MissAsync())));
         SessionId credited = (await _world.ChargeAsync(Payer.Member, 5)).Cdr!.Value;
         Assert.True(_world.Submit(CpoId, new CreditCdr(credited)));
         for (int week = 0; week < 12; week++)

@@ -310,6 +310,15 @@ internal static class KnownStories
             Create([s_charging], Offline, Overtaken) with { Delay = 900 },
             ChargeAs(driver: 2),
             ChargeAs(driver: 3)),
+        ["a session that is moved behind another pays no price that has ended"] = Tell(
+            Protocol.Ocpi221,
+            ChargeAs(driver: 2),
+            Create([s_charging], ClockWrong, CachedCard, PriceChangesBefore, LosesCdr) with
+            {
+                Gap = 200,
+                ClockError = -300,
+                NewPrices = new(30, 0, 0, 0),
+            }),
         ["a clock that is ahead does not move the next session"] = Tell(
             Protocol.Ocpi221,
             ChargeAs(driver: 2, RegainsLink, ClockWrong) with { ClockError = 150 },

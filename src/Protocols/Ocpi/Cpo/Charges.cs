@@ -143,29 +143,17 @@ internal sealed class Charges(OcpiContext context)
     }
 
     /// <summary>
-    /// Returns when a charge's EVSE last became free, if another session refutes its times. An EVSE
-    /// charges one car at a time. A session does not count if its end was in the future, or if the
-    /// charge may repeat it: they have the same start, or by default the same card.
+    /// Lists the charges at an EVSE that ended after a time, without those that were reported with
+    /// an end in the future.
     /// </summary>
-    public DateTimeOffset? FindBusyUntil(Charge charge, bool bySameCard)
-    {
-        long slackMs = (long)ChargingLimits.ClockSlack.TotalMilliseconds;
-        long startMs = charge.Start.ToUnixTimeMilliseconds();
-        long lastMs = (charge.LastAt + charge.Shift).ToUnixTimeMilliseconds();
-        return context.Database.Read(db => db.Select(
-            """
-            SELECT max(last_at + shift_ms) FROM cpo_charges
-            WHERE evse = ?1 AND started_at BETWEEN ?2 - ?4 AND ?2 + ?4 AND started_at <> ?5
-                AND is_ended AND (token <> ?6 OR ?7) AND last_at + shift_ms > ?2
-                AND last_at + shift_ms <= changed_at + ?8
-            HAVING min(started_at + shift_ms) <= ?3
-            """,
-            row => row.TimeOrNull(0), $"{charge.Evse}", startMs + slackMs,
-            Math.Max(startMs, lastMs - slackMs),
-            (long)BackendChargingLimits.StartDistanceMax.TotalMilliseconds,
-            charge.StartedAt.ToUnixTimeMilliseconds(), charge.Token, bySameCard,
-            (long)BackendChargingLimits.ClockAheadMax.TotalMilliseconds)).FirstOrDefault();
-    }
+    public List<Charge> ListEndedAfter(EvseId evse, DateTimeOffset time) => Read(
+        """
+        evse = ?1 AND started_at BETWEEN ?2 - ?3 AND ?2 + ?3 AND is_ended
+        AND last_at + shift_ms > ?2 AND last_at + shift_ms <= changed_at + ?4
+        """,
+        $"{evse}", time.ToUnixTimeMilliseconds(),
+        (long)BackendChargingLimits.StartDistanceMax.TotalMilliseconds,
+        (long)BackendChargingLimits.ClockAheadMax.TotalMilliseconds);
 
     /// <summary>Creates an object's charge with an unused key, without storing it.</summary>
     public Charge Create(ChargeObject given, BackendEvse evse) => Enumerable.Range(1, int.MaxValue)

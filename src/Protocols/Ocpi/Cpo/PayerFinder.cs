@@ -109,7 +109,7 @@ internal sealed class PayerFinder(
         bool cannotMove = charge.IsEnded && ahead + offset > BackendChargingLimits.ClockAheadMax;
         bool isNamed = tickets.Find(charge.Reference)?.Payer == ticket.Payer;
         if (isEarly && !cannotMove && ticket.LegKey is null
-            && charges.FindBusyUntil(past, bySameCard: isNamed) is not null)
+            && FindBusyUntil(past, bySameCard: isNamed) is not null)
         {
             return (Pay(past, ticket, offset) with { Doubt = -offset }, null);
         }
@@ -137,9 +137,27 @@ internal sealed class PayerFinder(
     /// </summary>
     private Charge MoveForward(Charge charge, DateTimeOffset now) =>
         !charge.IsEnded && now - charge.LastAt <= BackendChargingLimits.ClockAheadMax
-        && charges.FindBusyUntil(charge, bySameCard: false) is { } free && free <= now
-            ? charge with { Shift = free - charge.StartedAt }
+        && FindBusyUntil(charge, bySameCard: false) is { } free && free <= now
+            ? charge with { Shift = free - charge.StartedAt, Doubt = now - free }
             : charge;
+
+    /// <summary>
+    /// Returns when the EVSE last became free, if another session refutes a charge's times. An EVSE
+    /// charges one car at a time, and its station reports them in order. A session that the charge
+    /// may repeat does not count: one with the same start, or by default with the same card.
+    /// </summary>
+    private DateTimeOffset? FindBusyUntil(Charge charge, bool bySameCard)
+    {
+        List<Charge> others = charges
+            .ListEndedAfter(charge.Evse, charge.Start + ChargingLimits.ClockSlack)
+            .FindAll(each => each.StartedAt != charge.StartedAt
+                && (bySameCard || each.Token != charge.Token)
+                && cpo.Store.Find(each.SessionId)?.Backend is { Stage: not BackendStage.Void });
+        DateTimeOffset until = charge.LastAt + charge.Shift - ChargingLimits.ClockSlack;
+        return others.Exists(each => each.Start <= charge.Start || each.Start <= until)
+            ? others.Max(each => each.LastAt + each.Shift)
+            : null;
+    }
 
     /// <summary>
     /// Moves a session out of the future, if its start is wrong too. Otherwise the clock may have

@@ -48,6 +48,23 @@ public sealed class LedgerFollowerTests : IDisposable
     }
 
     [Fact]
+    public async Task Nobody_waits_for_a_follower_that_is_not_running()
+    {
+        using CancellationTokenSource stop = new();
+        CancellationToken test = TestContext.Current.CancellationToken;
+        LedgerFollower follower = new(_ledger.Desk, _ => { }, _ => { });
+        Assert.False(await follower.CatchUpAsync(test));
+
+        Task running = follower.RunAsync(stop.Token);
+        Assert.True(await follower.CatchUpAsync(test));
+
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        _ledger.Submit(new ClosePeriod(9));
+        Assert.False(await follower.CatchUpAsync(test));
+    }
+
+    [Fact]
     public async Task It_has_caught_up_only_when_the_newest_block_has_been_handled()
     {
         using CancellationTokenSource stop = new();
