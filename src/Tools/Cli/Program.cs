@@ -3,6 +3,7 @@ using Tomada.Cli;
 using Tomada.Cli.Commands;
 using Tomada.Cli.Help;
 using Tomada.Common;
+using Tomada.Node.Common;
 
 CommandFailure.ReportUnhandled();
 if (EmbeddedLibraries.Exist)
@@ -21,6 +22,9 @@ if (args is [Completion.Request, .. var typed])
 }
 
 ConnectionBudget.RaiseLimit();
+
+// The pool would start with one thread for each core, and a card would wait behind two searches.
+ThreadPool.SetMinThreads(Environment.ProcessorCount + NodeLimits.LongRequestsMax, 1);
 ParseResult parsed = CommandTree.CreateFor(args).Parse(args);
 if ((WindowsSupport.Rejection(parsed) ?? DirectoryOwner.Become(parsed)) is { } rejection)
 {

@@ -121,6 +121,12 @@ public static class NodeLimits
     /// </summary>
     public const int ChainAnswersMax = 4;
 
+    /// <summary>
+    /// Searches and exports that can run at once, each on its own thread. With more, other work
+    /// can wait for a thread.
+    /// </summary>
+    public const int LongRequestsMax = 14;
+
     /// <summary>Entries in the setting trustedProxies. A longer list is rejected.</summary>
     public const int TrustedProxiesMax = 64;
 
