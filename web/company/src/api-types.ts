@@ -7858,6 +7858,8 @@ export interface components {
             text?: string;
             /** @description The exact car ID of one driver. */
             id?: string;
+            /** @description The exact car IDs of several drivers. */
+            ids?: string[];
         };
         /** @description The values that roaming partners get for a location, beyond the ledger's. */
         LocationDetails: {

@@ -59,8 +59,12 @@ public sealed record SaveDriverRequest(
 /// <summary>A search for drivers.</summary>
 /// <param name="Text">A part of the name or ID. Case and accents are ignored.</param>
 /// <param name="Id">The exact car ID of one driver.</param>
+/// <param name="Ids">The exact car IDs of several drivers.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record ListDriversRequest(string? Text = null, string? Id = null);
+public sealed record ListDriversRequest(
+    string? Text = null, string? Id = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    string[]? Ids = null);
 
 /// <summary>A driver who needs a sign-in link.</summary>
 /// <param name="Id">The driver's car ID.</param>

@@ -56,11 +56,12 @@ internal sealed class DriverEndpoints(
     private DriverListAnswer List(ListDriversRequest request)
     {
         Func<string, bool> matches = SearchWords.Matcher(request.Text ?? "");
+        HashSet<string>? ids = request.Ids?.ToHashSet();
         DriverAnswer[] found =
         [
             .. ReadAll().Values
                 .Where(each => request.Id is null || each.Id == request.Id)
-                .Where(each => matches($"{each.Name} {each.Id}"))
+                .Where(each => ids?.Contains(each.Id) != false && matches($"{each.Name} {each.Id}"))
                 .OrderBy(each => SearchWords.Fold(each.Name ?? each.Id), StringComparer.Ordinal)
                 .ThenBy(each => each.Id, StringComparer.Ordinal),
         ];

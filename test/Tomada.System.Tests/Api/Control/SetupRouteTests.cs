@@ -165,6 +165,9 @@ public sealed class SetupRouteTests : IAsyncLifetime
         Assert.Equal(
             [new DriverAnswer(added.Id, "João da Conceição", "INVITED", 1)],
             (await _setup.DriversAsync(new("CONCEICAO"), Stop)).Drivers);
+        Assert.Equal(
+            added.Id,
+            Assert.Single((await _setup.DriversAsync(new(Ids: [added.Id, "x"]), Stop)).Drivers).Id);
         await _node.CallAsync("POST /drivers", """{"name":" "}""", 400);
         await _node.CallAsync("POST /drivers", """{"name":"Ana","id":"nobody"}""", 404);
 

@@ -34,13 +34,21 @@
   /** The `after` value of each page up to the current one. */
   let pages = $state([0]);
 
-  const page = resource(() => control.post('/cards/search', {
-    cards: driver !== undefined ? { driver } : only !== undefined ? { number: only } : undefined,
-    after: pages.at(-1),
-  }));
-  const names = resource(async () => new Map(
-    driver === undefined
-      ? (await findDrivers({})).drivers.map((each) => [each.id, each.name]) : []));
+  const shownMax = 100;
+
+  const page = resource(async () => {
+    const found = await control.post('/cards/search', {
+      cards: driver !== undefined ? { driver } : only !== undefined ? { number: only } : undefined,
+      after: pages.at(-1),
+    });
+    const cards = found.cards.slice(0, shownMax);
+    return { cards, after: found.cards.length > shownMax ? cards.at(-1)?.number ?? null : null };
+  });
+  const names = resource(async () => {
+    const ids = driver === undefined ? page.data?.cards.flatMap((each) => each.driver ?? []) : [];
+    const drivers = ids?.length ? (await findDrivers({ ids })).drivers : [];
+    return new Map(drivers.map((each) => [each.id, each.name]));
+  });
   const plans = resource(async (signal) => (driver === undefined ? readPlans(signal) : []));
 
   export const refresh = (): void => page.refresh();

@@ -10,7 +10,7 @@ export type Plan = Schemas['RetailPlan'];
 export const readPlans = async (signal: AbortSignal): Promise<Plan[]> =>
   (await control.get('/plans', signal)).plans;
 
-export const findDrivers = (search: { text?: string; id?: string }) =>
+export const findDrivers = (search: { text?: string; id?: string; ids?: string[] }) =>
   control.post('/drivers/search', search);
 
 export async function createLink(id: string, name: string, sameDriver = false): Promise<string> {
