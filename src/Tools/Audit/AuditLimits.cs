@@ -70,7 +70,4 @@ public static class AuditLimits
     /// Maximum number of rows in a Parquet row group. A larger group is a finding.
     /// </summary>
     public const int ExportGroupRowsMax = 200_000;
-
-    /// <summary>Attempts per request before the node is reported as unreachable.</summary>
-    public const int TriesMax = 5;
 }

@@ -121,6 +121,37 @@ public sealed class PublicClientTests(OneCompany company) : IDisposable
         await AssertFailsAsync(ExitCodes.Unreachable, message, reading);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(4)]
+    [InlineData(5)]
+    public async Task A_request_over_the_rate_limit_is_tried_five_times(int rejected)
+    {
+        using TcpListener server = new(IPAddress.Loopback, 0);
+        server.Start();
+        using PublicClient client = new(new Uri($"http://{server.LocalEndpoint}"));
+        Task<byte[]> reading = client.DownloadAsync("/checkpoint", 100, Stop);
+        for (int tried = 0; tried < Math.Min(rejected + 1, 5); tried++)
+        {
+            Task<Socket> accepting = server.AcceptSocketAsync(Stop).AsTask();
+            Assert.Same(accepting, await Task.WhenAny(accepting, reading));
+            using Socket connection = await accepting;
+            await connection.ReceiveAsync(new byte[4096], Stop);
+            await connection.SendAsync(Encoding.ASCII.GetBytes(
+                $"HTTP/1.1 {(tried < rejected ? "429 Later" : "200 OK")}\r\nRetry-After: 0\r\n"
+                + "Connection: close\r\nContent-Length: 2\r\n\r\nok"), Stop);
+        }
+
+        if (rejected < 5)
+        {
+            Assert.Equal("ok"u8.ToArray(), await reading);
+        }
+        else
+        {
+            await AssertFailsAsync(ExitCodes.Unreachable, "HTTP 429", reading);
+        }
+    }
+
     [Fact]
     public async Task A_server_that_never_responds_times_out()
     {

@@ -32,6 +32,11 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
     /// <summary>Simulations overload the machine that their nodes run on.</summary>
     private static readonly TimeSpan s_simulationTimeout = TimeSpan.FromSeconds(100);
 
+    /// <summary>All programs on a machine share its rate limit. A 503 has a cause to show.
+    /// </summary>
+    private static readonly BusyRetry s_retry =
+        new(TimeProvider.System, HttpStatusCode.TooManyRequests);
+
     private readonly HttpClient _http =
         new(new SocketErrorHandler()) { BaseAddress = address, Timeout = timeout ?? s_timeout };
 
@@ -208,16 +213,13 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
 
     private async Task<Response> SendOnceAsync(string path, int bytesMax, CancellationToken stop)
     {
-        using HttpRequestMessage request = new(HttpMethod.Get, path);
-        request.Headers.Authorization = _token is { } token ? new("Bearer", token) : null;
-
         // HttpClient's own timeout ends with the headers when the body is read separately.
         using CancellationTokenSource late = CancellationTokenSource.CreateLinkedTokenSource(stop);
         late.CancelAfter(_http.Timeout);
         try
         {
-            using HttpResponseMessage response = await _http.SendAsync(
-                request, HttpCompletionOption.ResponseHeadersRead, late.Token);
+            using HttpResponseMessage response =
+                await s_retry.SendAsync(() => RequestAsync(path, late.Token), late.Token);
             await response.Content.LoadIntoBufferAsync(bytesMax, late.Token);
             byte[] body = await response.Content.ReadAsByteArrayAsync(stop);
             return new Response(
@@ -232,6 +234,13 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
         {
             throw Unreachable(Invariant($"no response within {_http.Timeout.TotalSeconds} s"));
         }
+    }
+
+    private async Task<HttpResponseMessage> RequestAsync(string path, CancellationToken stop)
+    {
+        using HttpRequestMessage request = new(HttpMethod.Get, path);
+        request.Headers.Authorization = _token is { } token ? new("Bearer", token) : null;
+        return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
     }
 
     private UserException Unreachable(string why) => UserException.Unreachable(

@@ -16,63 +16,47 @@ public sealed class LogUnreachableException(string message, Exception? innerExce
 
 /// <summary>
 /// A node's public files over HTTP. Waits as long as the node asks to (Retry-After), at most
-/// <see cref="AuditLimits.TriesMax"/> times for each file.
+/// <see cref="BusyRetry.TriesMax"/> times for each file.
 /// </summary>
 /// <param name="http">With the node's base address, ended by a slash.</param>
 /// <param name="time">The wall clock.</param>
 public sealed class HttpLog(HttpClient http, TimeProvider time)
 {
-    private static readonly TimeSpan s_wait = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_waitMax = TimeSpan.FromSeconds(10);
+    private readonly BusyRetry _retry =
+        new(time, HttpStatusCode.TooManyRequests, HttpStatusCode.ServiceUnavailable);
 
     /// <summary>Fetches a file.</summary>
     /// <exception cref="LogUnreachableException">The node does not answer, or not with 200 or
     /// 404.</exception>
     public async Task<byte[]?> FetchAsync(string path, CancellationToken stop)
     {
-        for (int tried = 1; ; tried++)
+        try
         {
-            try
-            {
-                using HttpResponseMessage answer = await http.GetAsync(
-                    new Uri(path, UriKind.Relative), stop);
-                if (answer.StatusCode == HttpStatusCode.NotFound)
-                {
-                    return null;
-                }
-
-                if (answer is { IsSuccessStatusCode: true, Headers.WwwAuthenticate.Count: > 0 }
-                    && http.DefaultRequestHeaders.Authorization is not null)
-                {
-                    throw new LogUnreachableException(
-                        $"{http.BaseAddress} does not accept the token. It may have expired or "
-                        + "been revoked. Create a new one with 'tomada audit token'.");
-                }
-
-                bool busy = answer.StatusCode
-                    is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable;
-                if (answer.StatusCode == HttpStatusCode.OK)
-                {
-                    return await answer.Content.ReadAsByteArrayAsync(stop);
-                }
-
-                if (!busy || tried >= AuditLimits.TriesMax)
-                {
-                    throw new LogUnreachableException(
-                        $"{http.BaseAddress}{path} returned HTTP {(int)answer.StatusCode}"
-                            + await ExplainAsync(answer, stop));
-                }
-
-                TimeSpan asked = answer.Headers.RetryAfter?.Delta ?? s_wait;
-                await Task.Delay(asked < s_waitMax ? asked : s_waitMax, time, stop);
-            }
-            catch (HttpRequestException silent)
+            using HttpResponseMessage answer = await _retry.SendAsync(
+                () => http.GetAsync(new Uri(path, UriKind.Relative), stop), stop);
+            if (answer is { IsSuccessStatusCode: true, Headers.WwwAuthenticate.Count: > 0 }
+                && http.DefaultRequestHeaders.Authorization is not null)
             {
                 throw new LogUnreachableException(
-                    $"Cannot reach {http.BaseAddress}: {silent.Message}. Check the address, or try "
-                        + "another member's node.",
-                    silent);
+                    $"{http.BaseAddress} does not accept the token. It may have expired or "
+                    + "been revoked. Create a new one with 'tomada audit token'.");
             }
+
+            return answer.StatusCode switch
+            {
+                HttpStatusCode.OK => await answer.Content.ReadAsByteArrayAsync(stop),
+                HttpStatusCode.NotFound => null,
+                _ => throw new LogUnreachableException(
+                    $"{http.BaseAddress}{path} returned HTTP {(int)answer.StatusCode}"
+                        + await ExplainAsync(answer, stop)),
+            };
+        }
+        catch (HttpRequestException silent)
+        {
+            throw new LogUnreachableException(
+                $"Cannot reach {http.BaseAddress}: {silent.Message}. Check the address, or try "
+                    + "another member's node.",
+                silent);
         }
     }
 
