@@ -11,6 +11,9 @@ internal static class KnownStories
     private static readonly Phase s_declining = new(Use.Declining, 240);
     private static readonly Phase s_pause = new(Use.Declining, 150);
 
+    private static readonly (int S, int Wh)[] s_steps =
+        [(30, 232), (100, 465), (30, 123), (110, 659)];
+
     public static Dictionary<string, Story> All { get; } =
         new([
             .. Ocpp, .. Queues, .. Parking, .. SlowClocks, .. GuessedStarts, .. Ids, .. Ocpi,
@@ -310,6 +313,30 @@ internal static class KnownStories
             Create([s_charging], Offline, Overtaken) with { Delay = 900 },
             ChargeAs(driver: 2),
             ChargeAs(driver: 3)),
+        ["a session does not keep the voucher of a later CDR that was taken for its own"] = Tell(
+            Protocol.Ocpi211,
+            Create([], Offline, Overtaken, LosesCdr) with
+            {
+                Seed = 8892508398132709075,
+                Visits = [new(1, 3, 0, [new(Use.Charging, 230, 1_509)], 0)],
+                Gap = 60,
+                Delay = 10,
+            },
+            Create([], Offline, LosesReadings, Reorders, EmspUnreachable) with
+            {
+                Seed = 1127480812389180181,
+                Visits =
+                [
+                    new(2, 2, 0, [new(Use.Charging, 110, 976)], 0),
+                    new(1, 3, 170, [.. s_steps.Select(x => new Phase(Use.Charging, x.S, x.Wh))], 0),
+                ],
+                Gap = 200,
+                Delay = 108_000,
+            }) with
+        {
+            Seed = 90093,
+            Prices = new(176, 2_950, 0, 196),
+        },
         ["a session that is moved behind another pays no price that has ended"] = Tell(
             Protocol.Ocpi221,
             ChargeAs(driver: 2),

@@ -118,6 +118,7 @@ internal sealed class NearbyCharges(
             IsOverdue = stage == BackendStage.Overdue,
             Cdr = cdr,
             LacksCdr = lacksCdr,
+            AwaitsVoucher = session.Grant is { Voucher: null, Alias: not null },
             Starts = session.Voucher?.Start is { } starts
                 ? (payers.ToWall(starts.From), payers.ToWall(starts.Until))
                 : null,

@@ -34,6 +34,9 @@ internal sealed class KnownCharge(Charge charge)
     /// <summary>Whether that CDR is no longer stored.</summary>
     public bool LacksCdr { get; init; }
 
+    /// <summary>Whether it began offline, and its eMSP has yet to issue a voucher.</summary>
+    public bool AwaitsVoucher { get; init; }
+
     /// <summary>The wall times at which its voucher lets a session start.</summary>
     public (DateTimeOffset From, DateTimeOffset Until)? Starts { get; init; }
 
@@ -95,7 +98,9 @@ internal sealed class KnownCharge(Charge charge)
 
         if (Starts is not { } starts)
         {
-            return !group.IsCorrection;
+            // The voucher would be issued for this start, and be useless if the guess is wrong.
+            return !group.IsCorrection && !(AwaitsVoucher && group.Session is { } session
+                && MatchRules.OfSessionAndCdr(session, source) == MatchRule.LaterStart);
         }
 
         // The time before the authorization is free, unless a correction insists on it.
