@@ -215,11 +215,10 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
     {
         // HttpClient's own timeout ends with the headers when the body is read separately.
         using CancellationTokenSource late = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        late.CancelAfter(_http.Timeout);
         try
         {
             using HttpResponseMessage response =
-                await s_retry.SendAsync(() => RequestAsync(path, late.Token), late.Token);
+                await s_retry.SendAsync(() => RequestAsync(path, late), late.Token);
             await response.Content.LoadIntoBufferAsync(bytesMax, late.Token);
             byte[] body = await response.Content.ReadAsByteArrayAsync(stop);
             return new Response(
@@ -236,11 +235,12 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
         }
     }
 
-    private async Task<HttpResponseMessage> RequestAsync(string path, CancellationToken stop)
+    private async Task<HttpResponseMessage> RequestAsync(string path, CancellationTokenSource late)
     {
+        late.CancelAfter(_http.Timeout);
         using HttpRequestMessage request = new(HttpMethod.Get, path);
         request.Headers.Authorization = _token is { } token ? new("Bearer", token) : null;
-        return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
+        return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, late.Token);
     }
 
     private UserException Unreachable(string why) => UserException.Unreachable(

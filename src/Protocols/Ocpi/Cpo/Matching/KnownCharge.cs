@@ -98,9 +98,7 @@ internal sealed class KnownCharge(Charge charge)
 
         if (Starts is not { } starts)
         {
-            // The voucher would be issued for this start, and be useless if the guess is wrong.
-            return !group.IsCorrection && !(AwaitsVoucher && group.Session is { } session
-                && MatchRules.OfSessionAndCdr(session, source) == MatchRule.LaterStart);
+            return !group.IsCorrection && !WouldMisplaceVoucher(group);
         }
 
         // The time before the authorization is free, unless a correction insists on it.
@@ -108,4 +106,13 @@ internal sealed class KnownCharge(Charge charge)
         return source.Start < starts.Until - shift
             && (group.IsCorrection ? source.Start : source.End) >= starts.From - shift;
     }
+
+    /// <summary>
+    /// A pending voucher would be issued for the CDR's start, and be useless to the session if
+    /// that CDR is another's. But a new identity would lack a corrected or doubtful clock.
+    /// </summary>
+    private bool WouldMisplaceVoucher(ChargeGroup group) =>
+        AwaitsVoucher && (charge.Shift, charge.Doubt) == (TimeSpan.Zero, TimeSpan.Zero)
+        && group.Session is { Fields.Token.Reference: null } session
+        && MatchRules.OfSessionAndCdr(session, group.Source) == MatchRule.LaterStart;
 }
