@@ -152,7 +152,8 @@ public sealed class NodeTests(Database database) : IDisposable
         await using ProcessNode follower = Start(
             options.DataDirectory, "--follow", url, "--listen", "127.0.0.1:0",
             "--postgres", database.Server.Url, "--postgres-schema", schema.Schema!,
-            "--postgres-password-file", _folder["password"]);
+            "--postgres-password-file", _folder["password"],
+            "--token-file", Path.Combine(source, "control.token"));
         await database.ReachAsync(schema, blocks.Count);
         await AssertStatementsAsync(member, schema, blocks[^1].After);
 
