@@ -131,8 +131,8 @@ cards() {
 charge() {
   secret=$(tomada company add-device car car-1 "${b[@]}" 2> /dev/null)
   tomada company sample car --secret "$secret" "${b[@]}" > car.json
-  printf '%s\n' help 'soc 20%' 'plan maceio recife' 'reserve 1' 'drive next' charge \
-    'wait state = COMPLETED --within 300' status receipts > trip.txt
+  printf '%s\n' help 'soc 20%' 'plan maceio recife --temperature 20' 'reserve 1' 'drive next' \
+    charge 'wait state = COMPLETED --within 300' status receipts > trip.txt
   start car tomada car --config car.json --script trip.txt --events
   soon '"event":"Arrived"' cat car.log
   vote --clock-factor 120
