@@ -435,6 +435,14 @@ internal static class KnownStories
                 ClockError = -150,
                 NewPrices = new(30, 0, 0, 0),
             }),
+        ["a repeated session at the time of its card's earlier one is billed once"] = Tell(
+            Protocol.Ocpi211,
+            Create([s_charging]),
+            Create([s_charging with { Wh = 900 }], ClockWrong, ChangesIds) with
+            {
+                Gap = 200,
+                ClockError = -380,
+            }),
     };
 
     /// <summary>The starts arrive less than a minute before their timestamps.</summary>

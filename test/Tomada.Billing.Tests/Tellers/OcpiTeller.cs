@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Tomada.Billing.Tests.Stories;
 using Tomada.Billing.Tests.Truth;
 using Tomada.Billing.Tests.World;
@@ -103,7 +104,7 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
     /// </summary>
     public override async Task SortProblemsAsync()
     {
-        foreach (OcpiProblem each in _link.Problems.FindAll(JoinsTwoSessions))
+        foreach (OcpiProblem each in _link.Problems.Where(JoinsTwoSessions).DistinctBy(NameOf))
         {
             Assert.Null(await Network.Time.RunAsync(_link.ResolveAsync(each, "separate")));
         }
@@ -116,11 +117,15 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
         await base.DisposeAsync();
     }
 
+    /// <summary>Returns the name of the true session's first CDR, which its other CDRs extend.
+    /// </summary>
+    private static string NameOf(OcpiProblem problem) => problem.Key.Split('-')[0];
+
     private bool JoinsTwoSessions(OcpiProblem problem) => problem.Kind switch
     {
-        "second-cdr" => _hasWrongClock && !_doubled.Contains(problem.Key),
+        "second-cdr" => _hasWrongClock && !Regex.IsMatch(problem.Text, $@"{NameOf(problem)}\b"),
         "cdr-guessed" => _sessions.Values.Any(each => each.Episode.Has(Distortion.OnlyCdr)
-            && problem.Key.Split('-')[0] == $"CDR C{each.Number}"),
+            && NameOf(problem) == $"CDR C{each.Number}"),
         _ => false,
     };
 
