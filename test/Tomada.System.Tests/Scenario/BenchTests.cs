@@ -122,7 +122,7 @@ public sealed class BenchTests(OutsideNetwork network)
         Assert.Equal(0, results["wrong-totals"]);
     }
 
-    [Fact(Timeout = Waiting.TestMs)]
+    [Fact(Timeout = 4 * Waiting.TestMs)]
     public async Task Every_call_of_the_operations_bench_succeeds_on_a_small_month()
     {
         CheckLevel.RequireLong();

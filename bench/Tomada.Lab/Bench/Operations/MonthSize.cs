@@ -7,12 +7,16 @@ internal sealed record MonthSize(int Sessions)
     /// compared with its partner.</summary>
     public const int Factor = 10;
 
-    public int Evses => Math.Max(2 * LiveStations, Sessions / 15);
+    /// <summary>The calls name 40 OCPP stations, and plan a trip that needs several locations.
+    /// </summary>
+    private const int EvsesMin = 200;
+
+    public int Evses => Math.Max(EvsesMin, Sessions / 15);
 
     public int Drivers => Math.Max(2 * LiveStations, Sessions * 2 / 15);
 
     /// <summary>The first EVSEs are at the OCPP gateway. The others are MQTT stations.</summary>
-    public int OcppStations => Math.Max(LiveStations, Evses / 5);
+    public int OcppStations => Evses / 5;
 
     /// <summary>The stations that connect, and carry the real traffic.</summary>
     public int LiveStations => Math.Max(4, Sessions / 2_500);
