@@ -14,8 +14,8 @@ public sealed class BillingSimulationTests
     private const int StoriesPerProgress = 250;
     private const int ShrunkMax = 5;
 
-    // In a small random sample, one long stay or one pair of held sessions decides the rates.
-    private const int SearchStoriesMin = 120;
+    // One wrong clock often holds two sessions, so a smaller sample exceeds the bound by chance.
+    private const int SearchStoriesMin = 360;
 
     private static readonly long? s_seed = ReadSetting("TOMADA_BILLING_SEED");
 
