@@ -114,7 +114,7 @@ public sealed class BenchTests(OutsideNetwork network)
         Ended ended = await OutsideProcess.RunAsync(
             TestContext.Current.CancellationToken, "bench", "sessions", "--rate", "1", "--seconds",
             "2", "--warmup", "0", "--minute-ms", "50", "--stations", "6", "--aged-transactions",
-            "20", "--aged-sessions", "100", "--json", file);
+            "20", "--aged-sessions", "3000", "--json", file);
 
         Assert.True(ended.ExitCode == 0, ended.ToString());
         Dictionary<string, double> results = ReadResults(file);

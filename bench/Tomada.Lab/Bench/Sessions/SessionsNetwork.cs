@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Scenario;
+using Tomada.Lab.Bench.Operations;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.OcpiSimulator;
@@ -71,6 +72,7 @@ internal sealed class SessionsNetwork : IAsyncDisposable
         await System.RestartAsync(
             EmspNode, () => aged.AddToEmsp(Emsp.DataDirectory, _options.Cards), stop);
         await Standby.StartAsync(() => aged.AddToCpo(OcppCpo.DataDirectory), stop);
+        await Task.WhenAll(WaitUntilListedAsync(Emsp, stop), WaitUntilListedAsync(OcppCpo, stop));
         await Standby.WaitUntilCurrentAsync(Standby.DataDirectory, stop);
 
         await ConnectBackendAsync(stop);
@@ -173,6 +175,18 @@ internal sealed class SessionsNetwork : IAsyncDisposable
         await System.WaitAsync(
             "the first session to be stored",
             () => Task.FromResult(AgedSessions.HasModel(OcppCpo.DataDirectory, Emsp.DataDirectory)),
+            stop);
+    }
+
+    /// <summary>A node adds the aged sessions to its list once. That is no cost of the load.
+    /// </summary>
+    private async Task WaitUntilListedAsync(DemoCompany company, CancellationToken stop)
+    {
+        using NodeHttp http = new(company);
+        await System.WaitAsync(
+            $"{company.Id} to list its earlier sessions",
+            async () => (bool)(await http.CallAsync("session-history?limit=1", null, stop))
+                ["complete"]!,
             stop);
     }
 
