@@ -183,7 +183,8 @@ accountTest('staff sign in by passkey and OpenID Connect, and each change has a 
 
   // Another invitation keeps her roles, and as the last administrator she cannot remove herself.
   await act(page, 'Invite user', () => page.getByLabel('Email address or user name').fill(ana));
-  await expect(page.getByText(`${site.url}/company#invitation=`)).toBeVisible();
+  // Bia's unsaved invitation is still shown above the settings.
+  await expect(page.getByRole('region', { name: 'Users' })).toContainText(`${site.url}/company#invitation=`);
   await page.getByRole('listitem').filter({ hasText: ana }).getByRole('button', { name: 'Remove' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click();
   await expect(page.getByRole('dialog')).toContainText('is the last administrator');
