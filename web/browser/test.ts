@@ -64,7 +64,7 @@ export const serviceWorkerTest = test.extend({ serviceWorkers: 'allow' });
 export type Ready = (page: Page) => Promise<void>;
 
 /** A long check looks at everything; a short one leaves out what takes its time. */
-export const isLong = process.env.TOMADA_LONG !== undefined;
+export const isLong = Boolean(process.env.TOMADA_LONG);
 
 /** Skips the running test outside a long check. */
 export function requireLong(): void {
